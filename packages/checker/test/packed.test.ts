@@ -3,6 +3,7 @@
  *
  * @module-tag thorough
  * @module-tag release
+ * @module-tag packed
  */
 
 import { spawnSync } from "node:child_process";

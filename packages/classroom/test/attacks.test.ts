@@ -2,6 +2,7 @@
  * Attacks, each alone and within a right solution. The canaries show what an attack has reached.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { once } from "node:events";

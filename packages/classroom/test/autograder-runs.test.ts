@@ -3,6 +3,7 @@
  * needed.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { spawnSync } from "node:child_process";

@@ -1,4 +1,8 @@
-/** Texts of submissions in the results for platforms: they are shown as they are, and do nothing. */
+/**
+ * Texts of submissions in the results for platforms: they are shown as they are, and do nothing.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

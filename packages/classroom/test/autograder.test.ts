@@ -2,6 +2,7 @@
  * Autograders: the files in their archives, and the results that students see.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { spawnSync } from "node:child_process";

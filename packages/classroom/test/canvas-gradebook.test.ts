@@ -1,4 +1,8 @@
-/** Grades in a gradebook that was downloaded from Canvas. */
+/**
+ * Grades in a gradebook that was downloaded from Canvas.
+ *
+ * @module-tag course
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";

@@ -1,4 +1,8 @@
-/** Empty grades in exports: only work that is missing after the deadline is a zero. */
+/**
+ * Empty grades in exports: only work that is missing after the deadline is a zero.
+ *
+ * @module-tag course
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";

@@ -1,4 +1,8 @@
-/** Extensions of single students, from the collected work to the grades that students and platforms see. */
+/**
+ * Extensions of single students, from the collected work to the grades that students and platforms see.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

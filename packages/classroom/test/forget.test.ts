@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { newClass, writeFiles } from "@workbook/test-kit";

@@ -1,4 +1,8 @@
-/** Who is listed depends on codes, and reasons that a released version stored as sentences keep their meaning. */
+/**
+ * Who is listed depends on codes, and reasons that a released version stored as sentences keep their meaning.
+ *
+ * @module-tag course
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { classFolder, readClass } from "../src/index.ts";

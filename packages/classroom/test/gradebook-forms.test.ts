@@ -3,6 +3,7 @@
  * Moodle read only UTF-8, so a download that a spreadsheet has saved in another encoding comes back in UTF-8.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

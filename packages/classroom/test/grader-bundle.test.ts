@@ -1,4 +1,7 @@
-/** @module-tag thorough */
+/**
+ * @module-tag thorough
+ * @module-tag hidden
+ */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** A task's fingerprint changes with everything that can change a grade, and with nothing else. */
+/**
+ * A task's fingerprint changes with everything that can change a grade, and with nothing else.
+ *
+ * @module-tag hidden
+ */
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";

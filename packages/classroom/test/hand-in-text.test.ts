@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { expect, test } from "vitest";
 import { classSettingsSchema, handInText } from "../src/index.ts";
 

@@ -1,4 +1,8 @@
-/** Grades and feedback for assignments in Moodle. */
+/**
+ * Grades and feedback for assignments in Moodle.
+ *
+ * @module-tag course
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";

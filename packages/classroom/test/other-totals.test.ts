@@ -1,4 +1,8 @@
-/** An instructor may change an exercise's points. Grades are shares of the real total, whatever it is. */
+/**
+ * An instructor may change an exercise's points. Grades are shares of the real total, whatever it is.
+ *
+ * @module-tag course
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeData } from "@workbook/intake";

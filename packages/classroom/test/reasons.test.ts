@@ -1,4 +1,8 @@
-/** The wording of the reasons to look at a student. After rewording one, run this file with `-u`. */
+/**
+ * The wording of the reasons to look at a student. After rewording one, run this file with `-u`.
+ *
+ * @module-tag course
+ */
 import { expect, test } from "vitest";
 import { describeReason, type Reason } from "../src/reasons.ts";
 

@@ -1,4 +1,8 @@
-/** The page on similar submissions. */
+/**
+ * The page on similar submissions.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

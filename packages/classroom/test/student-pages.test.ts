@@ -1,4 +1,8 @@
-/** Pages on one student: what a student needs to understand the grade, and what an instructor needs to judge it. */
+/**
+ * Pages on one student: what a student needs to understand the grade, and what an instructor needs to judge it.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** A hand-in time that is not known: no output says that the work came in time. */
+/**
+ * A hand-in time that is not known: no output says that the work came in time.
+ *
+ * @module-tag course
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,4 +1,8 @@
-/** A table that a class doesn't use says which column is the problem. */
+/**
+ * A table that a class doesn't use says which column is the problem.
+ *
+ * @module-tag course
+ */
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";

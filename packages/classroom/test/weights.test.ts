@@ -1,4 +1,8 @@
-/** A class's settings can give requirements other points than the exercise's test files do. */
+/**
+ * A class's settings can give requirements other points than the exercise's test files do.
+ *
+ * @module-tag course
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readClassSettings, writeData } from "@workbook/intake";

@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseIds, readExercise } from "@workbook/grading/course";

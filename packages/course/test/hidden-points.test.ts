@@ -1,4 +1,8 @@
-/** What a learner's edition says about the points that it can't award. */
+/**
+ * What a learner's edition says about the points that it can't award.
+ *
+ * @module-tag course
+ */
 
 import type { RequirementRecord } from "@workbook/grading";
 import { expect, it } from "vitest";

@@ -1,4 +1,8 @@
-/** A learner's new folder. */
+/**
+ * A learner's new folder.
+ *
+ * @module-tag repository
+ */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

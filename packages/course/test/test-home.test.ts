@@ -1,4 +1,8 @@
-/** The workbook's own tests see a learner who hasn't started, whatever the owner of this clone has done. */
+/**
+ * The workbook's own tests see a learner who hasn't started, whatever the owner of this clone has done.
+ *
+ * @module-tag course
+ */
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stateFolder, workFolder } from "@workbook/grading/course";

@@ -1,4 +1,8 @@
-/** The grader's self-test compares the rule that a mutant declares with the one that its report cites. */
+/**
+ * The grader's self-test compares the rule that a mutant declares with the one that its report cites.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** Commands to copy from a message: they name the target that was graded. */
+/**
+ * Commands to copy from a message: they name the target that was graded.
+ *
+ * @module-tag course
+ */
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { expect, it } from "vitest";
 import { listHunks } from "../src/line-diff.ts";
 

@@ -1,4 +1,8 @@
-/** What a requirement didn't check is shown, and only a reference fails for it. */
+/**
+ * What a requirement didn't check is shown, and only a reference fails for it.
+ *
+ * @module-tag course
+ */
 import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading-core";
 import { expect, it } from "vitest";

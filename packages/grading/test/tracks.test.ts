@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { copyRecursive } from "@workbook/launcher/internal/files";

@@ -1,4 +1,8 @@
-/** A platform's number for a person, a group or an assignment can happen to equal a student's id. */
+/**
+ * A platform's number for a person, a group or an assignment can happen to equal a student's id.
+ *
+ * @module-tag course
+ */
 import { writeFiles } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { collectClass } from "../src/index.ts";

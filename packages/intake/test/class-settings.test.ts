@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createTempFolder } from "@workbook/test-kit";

@@ -1,4 +1,7 @@
-/** @module-tag thorough */
+/**
+ * @module-tag thorough
+ * @module-tag course
+ */
 
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";

@@ -1,4 +1,8 @@
-/** Downloads of platforms are collected as they are, without unpacking. */
+/**
+ * Downloads of platforms are collected as they are, without unpacking.
+ *
+ * @module-tag course
+ */
 
 import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";

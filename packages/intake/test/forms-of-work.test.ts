@@ -3,6 +3,7 @@
  * refusal.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { execFileSync } from "node:child_process";

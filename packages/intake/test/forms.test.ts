@@ -1,4 +1,8 @@
-/** Class lists and settings are read as platforms, spreadsheets and people write them. */
+/**
+ * Class lists and settings are read as platforms, spreadsheets and people write them.
+ *
+ * @module-tag course
+ */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** Repositories that another user owns can be read with any version of Git. */
+/**
+ * Repositories that another user owns can be read with any version of Git.
+ *
+ * @module-tag course
+ */
 
 import { execFileSync } from "node:child_process";
 import { chmodSync, writeFileSync } from "node:fs";

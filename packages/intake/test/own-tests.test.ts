@@ -1,4 +1,8 @@
-/** The tests that students write, as a task of a class. */
+/**
+ * The tests that students write, as a task of a class.
+ *
+ * @module-tag course
+ */
 
 import { join } from "node:path";
 import { writeFiles, zipOf } from "@workbook/test-kit";

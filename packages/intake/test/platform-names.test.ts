@@ -1,4 +1,8 @@
-/** Submissions whose names identify a student only with more context: groups, logins, titles and files. */
+/**
+ * Submissions whose names identify a student only with more context: groups, logins, titles and files.
+ *
+ * @module-tag course
+ */
 
 import { join } from "node:path";
 import { writeFiles, zipOf } from "@workbook/test-kit";

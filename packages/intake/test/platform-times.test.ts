@@ -1,4 +1,8 @@
-/** Times at which platforms received work, and downloads that give all files the time of the download. */
+/**
+ * Times at which platforms received work, and downloads that give all files the time of the download.
+ *
+ * @module-tag course
+ */
 
 import { utimesSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** Edge cases that spreadsheets, clocks and machines cause. */
+/**
+ * Edge cases that spreadsheets, clocks and machines cause.
+ *
+ * @module-tag course
+ */
 
 import fs, { readdirSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";

@@ -1,4 +1,8 @@
-/** Names of folders and archives that identify a task by its title or its number alone. */
+/**
+ * Names of folders and archives that identify a task by its title or its number alone.
+ *
+ * @module-tag course
+ */
 
 import { exerciseIds, findRoot, readExercise } from "@workbook/grading";
 import { writeFiles } from "@workbook/test-kit";

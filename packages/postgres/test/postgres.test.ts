@@ -2,6 +2,7 @@
  * The coordinator of 02 between two real PostgreSQL servers.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

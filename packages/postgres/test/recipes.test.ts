@@ -3,6 +3,7 @@
  * PostgreSQL.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { chownSync } from "node:fs";
 import { join } from "node:path";

@@ -2,6 +2,7 @@
  * The store as processes: bounded by transactions and kills, however fast the machine is.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";

@@ -2,6 +2,7 @@
  * The parts of the driver: network, load and history; and the layout of the store's nodes.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,8 @@
-/** Hints read well in the browser. */
+/**
+ * Hints read well in the browser.
+ *
+ * @module-tag course
+ */
 import { fileURLToPath } from "node:url";
 import { exerciseIds, readHints } from "@workbook/grading/course";
 import { describe, expect, it } from "vitest";

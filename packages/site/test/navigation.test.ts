@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { readTracks } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import { describe, expect, it } from "vitest";

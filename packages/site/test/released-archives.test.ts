@@ -1,4 +1,8 @@
-/** The archives of earlier versions open, although their records name no format. Those of a later format say so. */
+/**
+ * The archives of earlier versions open, although their records name no format. Those of a later format say so.
+ *
+ * @module-tag repository
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** How pages are rendered for the search index. */
+/**
+ * How pages are rendered for the search index.
+ *
+ * @module-tag repository
+ */
 import { join } from "node:path";
 import { findRoot } from "@workbook/grading";
 import { expect, it } from "vitest";

@@ -1,4 +1,8 @@
-/** The run under a step that passes is about that step, in every lesson. */
+/**
+ * The run under a step that passes is about that step, in every lesson.
+ *
+ * @module-tag course
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -3,6 +3,7 @@
  *
  * @module-tag thorough
  * @module-tag release
+ * @module-tag classes
  */
 
 import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";

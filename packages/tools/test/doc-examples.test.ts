@@ -6,6 +6,7 @@
  * small commit protocol, and a requirement must pass on the warm-up's reference.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,7 +1,8 @@
-import { join } from "node:path";
-import { folderWith } from "@workbook/test-kit";
+import { basename, join } from "node:path";
+import { folderWith, writeFiles } from "@workbook/test-kit";
 import { describe, expect, it } from "vitest";
-import { quickProject, releaseProjects, requestedProjects } from "../src/test/projects.ts";
+import { quickProject, requestedProjects, selectProjects } from "../src/test/projects.ts";
+import { listSuites } from "../src/test/suites.ts";
 
 const project = () =>
   folderWith({
@@ -23,8 +24,33 @@ describe("the workbook's own tests", () => {
       "packages/b/test/one.test.ts": `it("is slow", { tags: "${"release"}" }, run);`,
     });
 
-    const files = releaseProjects(root).map(({ test }) => [test?.name, test?.include?.toSorted()]);
+    const releaseFiles = listSuites(root, "release").flatMap(({ files }) => files);
+    const files = selectProjects(root, releaseFiles).map(({ test }) => [test?.name, test?.include?.toSorted()]);
     expect(files).toEqual([["b", ["test/deep/file.test.ts", "test/one.test.ts"]]]);
+    expect(listSuites(root, "gate").flatMap(({ files }) => files)).toEqual([
+      "packages/a/test/fast.test.ts",
+      "packages/b/test/one.test.ts",
+    ]);
+  });
+
+  it("are split into suites by what their tags say that they read", () => {
+    const root = writeFiles(project(), {
+      "packages/site/package.json": "{}",
+      "packages/tools/test/lessons.test.ts": `/** @module-${"tag"} course */`,
+    });
+
+    expect(listSuites(root).map(({ task, files }) => [task, ...files.map((file) => basename(file))])).toEqual([
+      ["browser:course", "site.test.ts"],
+      ["test:code", "fast.test.ts", "slow.test.ts"],
+      ["test:course", "lessons.test.ts"],
+    ]);
+  });
+
+  it("can't be in two suites", () => {
+    const tags = ["course", "hidden"].map((tag) => `/** @module-${"tag"} ${tag} */`).join("\n");
+    const root = writeFiles(project(), { "packages/tools/test/both.test.ts": tags });
+
+    expect(() => listSuites(root)).toThrow("both.test.ts has the tags course and hidden");
   });
 
   it.each([

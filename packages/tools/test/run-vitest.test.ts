@@ -1,4 +1,6 @@
 /** @module-tag thorough */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { folderWith } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import type { ResultGroup } from "../src/cli/tally.ts";
@@ -51,4 +53,37 @@ it("a self-test counts as its check results, and fails by itself if it throws", 
   );
   process.exitCode = exitCode;
   expect(lines).toEqual(["passes: a true", "passes: b true", "fails: c false", "throws: throws > x false"]);
+});
+
+async function runToy(root: string, bails: boolean): Promise<ResultGroup[]> {
+  const groups: ResultGroup[] = [];
+  const { exitCode } = process;
+  await runVitest(root, { projects: [{ test: { name: "toy", root, globals: true } }], bails }, (group) =>
+    groups.push(group),
+  );
+  process.exitCode = exitCode;
+  return groups;
+}
+
+it("a run that bails reports its first failure, and names only that file for a rerun", async () => {
+  const root = folderWith({
+    // Vitest starts with the larger file.
+    "packages/a/bad.test.js": 'it("first", () => expect(1).toBe(2)); it("second", () => expect(1).toBe(2));',
+    "packages/a/later.test.js": 'it("third", () => expect(1).toBe(2));',
+  });
+
+  expect(await runToy(root, true)).toMatchObject([
+    {
+      results: [{ name: "packages/a/bad.test.js > first", ok: false }],
+      skipped: [],
+      rerunArgs: ["packages/a/bad.test.js"],
+    },
+  ]);
+});
+
+it("a missing snapshot fails, and isn't written", async () => {
+  const root = folderWith({ "packages/a/a.test.js": 'it("a", () => expect(1).toMatchSnapshot());' });
+
+  expect(await runToy(root, false)).toMatchObject([{ results: [{ ok: false }] }]);
+  expect(readdirSync(join(root, "packages/a"))).toEqual(["a.test.js"]);
 });

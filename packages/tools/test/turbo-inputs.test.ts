@@ -3,62 +3,47 @@
  * or of a task that it depends on.
  *
  * @module-tag thorough
+ * @module-tag repository
  */
-import { execFileSync } from "node:child_process";
 import { posix } from "node:path";
 import { root } from "@workbook/workbook";
 import { buildSync } from "esbuild";
 import { beforeAll, expect, it } from "vitest";
-import { turboExecArgs } from "../src/tasks/turbo.ts";
+import { readGraderFiles } from "../../classroom/src/grade/grader-hash.ts";
+import { type PlannedTask, TurboPlan } from "../src/tasks/turbo.ts";
 import { readWorkspaces } from "../src/tasks/workspaces.ts";
+import { stages as stageNames } from "../src/test/stage-cache.ts";
+import { listSuites } from "../src/test/suites.ts";
 import { listCheckedFiles } from "./support/checked-files.ts";
-
-interface Task {
-  readonly taskId: string;
-  readonly task: string;
-  readonly directory: string;
-  readonly command: string;
-  readonly inputs: Readonly<Record<string, string>>;
-  readonly dependencies: readonly string[];
-  readonly resolvedTaskDefinition: { readonly cache: boolean };
-}
-
-interface Plan {
-  readonly tasks: readonly Task[];
-  readonly globalCacheInputs: { readonly files: Readonly<Record<string, string>> };
-}
 
 const warmUp = "@workbook/00-warm-up";
 const solution = "@workbook/solution-00-warm-up";
-const stages = ["prove", "prove-rest", "prove-variants"].map((stage) => `${solution}#${stage}`);
+const stages = stageNames.map((stage) => `${solution}#${stage}`);
 const measurements = ["checkout", "costs", "crash-points"].map((name) => `@workbook/tools#measure-${name}`);
 const docs = "@workbook/docs#build";
 const uncachedIds = ["grade", "check", "test"].map((task) => `${warmUp}#${task}`);
 const workspaces = readWorkspaces(root);
-let plan: Plan;
+const suites = listSuites(root);
+const suiteIds = suites.map(({ id }) => id);
+let plan: TurboPlan;
 
 // turbo also refuses to plan if the workspaces have a cycle.
 beforeAll(() => {
-  const ids = [...stages, ...measurements, docs, ...uncachedIds, "lint", "typecheck", "test"];
-  plan = JSON.parse(execFileSync(...turboExecArgs(root, ...ids, "--dry=json")));
+  const ids = [...stageNames, ...suiteIds, ...measurements, docs, ...uncachedIds, "lint", "typecheck", "test"];
+  plan = new TurboPlan(root, ...ids);
 });
 
-function findTask(id: string): Task {
-  return plan.tasks.find(({ taskId }) => taskId === id)!;
-}
+const findTask = (id: string) => plan.getTask(id);
+const filesByTask = new Map<string, Set<string>>();
 
-/** The files that turbo hashes for a task, by path from the root. */
 function listHashedFiles(id: string): Set<string> {
-  const tasks = new Set([findTask(id)]);
-  for (const { dependencies } of tasks) for (const dependency of dependencies) tasks.add(findTask(dependency));
-  const files = [...tasks].flatMap(({ directory, inputs }) =>
-    Object.keys(inputs).map((file) => posix.join(directory.replaceAll("\\", "/"), file)),
-  );
-  return new Set([...files, ...Object.keys(plan.globalCacheInputs.files)]);
+  const files = filesByTask.get(id) ?? plan.listHashedFiles(id);
+  filesByTask.set(id, files);
+  return files;
 }
 
 /** The modules of the programs on a task's command line. */
-function listModules({ directory, command }: Task): string[] {
+function listModules({ directory, command }: PlannedTask): string[] {
   const programs = command.split(" ").filter((word) => word.endsWith(".ts"));
   const { metafile } = buildSync({
     entryPoints: programs.map((program) => posix.join(directory.replaceAll("\\", "/"), program)),
@@ -82,9 +67,9 @@ it.each(uncachedIds)("%s is never served from the cache", (id) => {
 
 it("no exercise's tests are served from the cache", () => {
   const cachedTests = plan.tasks.filter(
-    ({ task, resolvedTaskDefinition }) => task === "test" && resolvedTaskDefinition.cache,
+    ({ task, resolvedTaskDefinition }) => task.split(":")[0] === "test" && resolvedTaskDefinition.cache,
   );
-  expect(cachedTests.map(({ taskId }) => taskId)).toContain("@workbook/harness#test");
+  expect(cachedTests.map(({ taskId }) => taskId)).toContain("@workbook/harness#test:code");
   expect(cachedTests.filter(({ directory }) => !directory.startsWith("packages"))).toEqual([]);
 });
 
@@ -92,7 +77,9 @@ it.each(workspaces)(
   "the cached type check and tests of $folder hash every file that it imports",
   ({ folder, name }) => {
     const files = listCheckedFiles(root, folder);
-    const cachedIds = [`${name}#typecheck`, `${name}#test`].filter((id) => findTask(id).resolvedTaskDefinition.cache);
+    // A package with several suites checks the imports of each as it runs.
+    const ownSuites = suites.filter((suite) => suite.folder === folder).map(({ id }) => id);
+    const cachedIds = [`${name}#typecheck`, ...(ownSuites.length === 1 ? ownSuites : [])];
 
     expect(files).not.toEqual([]);
     for (const id of cachedIds) {
@@ -116,19 +103,25 @@ it("an edit in classroom repeats only its own type check and those of its depend
   ]);
 });
 
-it.each(["//#biome", "@workbook/course#test"])("%s hashes files all over the repository", (id) => {
+it.each(["//#biome", "@workbook/course#test:repository"])("%s hashes files all over the repository", (id) => {
   const hashedFiles = listHashedFiles(id);
   const files = ["biome.json", "packages/tools/test/tally.test.ts", "solutions/00-warm-up/src/shop.ts"];
   expect(files.filter((file) => !hashedFiles.has(file))).toEqual([]);
 });
 
-it.each([...stages, ...measurements, docs, `${warmUp}#typecheck`, `${solution}#typecheck`])(
-  "%s hashes the modules of its own program",
-  (id) => {
-    const hashedFiles = listHashedFiles(id);
-    expect(listModules(findTask(id)).filter((file) => !hashedFiles.has(file))).toEqual([]);
-  },
-);
+// The three scripts of a solution share one program, of which only `prove-rest` uses all.
+it.each([
+  `${solution}#prove-rest`,
+  "@workbook/token#test:code",
+  "@workbook/docs#api",
+  ...measurements,
+  docs,
+  `${warmUp}#typecheck`,
+  `${solution}#typecheck`,
+])("%s hashes the modules of its own program", (id) => {
+  const hashedFiles = listHashedFiles(id);
+  expect(listModules(findTask(id)).filter((file) => !hashedFiles.has(file))).toEqual([]);
+});
 
 const gradedFiles = [
   "package.json",
@@ -157,3 +150,145 @@ it.each([...stages.map((id) => ({ id, files: gradedFiles })), { id: docs, files:
     expect(files.filter((file) => !hashedFiles.has(file))).toEqual([]);
   },
 );
+
+it.each(["00-warm-up", "07-three-phase-unblocks-two-phase", "13-saga-orchestration"])(
+  "the self-test of %s hashes all code that a class's grade depends on",
+  (id) => {
+    const files = readGraderFiles(root, id).map(([path]) => path);
+    const sources = files.filter((path) => /\.[jt]s$/.test(path) && !path.startsWith("packages/classroom/"));
+
+    expect(sources).toContain("packages/grading/src/run/worker-main.ts");
+    for (const stage of ["prove", "prove-variants"])
+      expect(sources.filter((file) => !listHashedFiles(`@workbook/solution-${id}#${stage}`).has(file))).toEqual([]);
+  },
+);
+
+it("every suite has a script, and is cached", () => {
+  const isReady = ({ command, resolvedTaskDefinition }: PlannedTask) =>
+    command.endsWith("test-suite.ts") && resolvedTaskDefinition.cache;
+
+  expect(suiteIds.filter((id) => !isReady(findTask(id)))).toEqual([]);
+});
+
+/** The suites, builds and stages that an edit reruns, such as `harness#test:code` and `17#prove`. */
+function listReruns(file: string): string[] {
+  const otherIds = plan.tasks
+    .filter(({ task, directory }) => task.startsWith("prove") && directory.startsWith("solutions"))
+    .map(({ taskId }) => taskId);
+
+  return [...suiteIds, ...otherIds, ...measurements, docs, "@workbook/docs#api"]
+    .filter((id) => listHashedFiles(id).has(file))
+    .map((id) => id.replace("@workbook/", "").replace(/^solution-(\d+)[^#]*/, "$1"));
+}
+
+/** `spares` has parts of names: `#prove-` stands for the later stages of all exercises, and `$` for a name's end. */
+const edits = [
+  {
+    file: "docs/GLOSSARY.md",
+    reruns: ["docs#build", "site#browser:pages", "course#test:repository", "postgres#test:course"],
+    spares: ["#prove", "#measure", "#api", "#test:code", "#test:classes", "#test:hidden", "#browser:course"],
+  },
+  {
+    file: "docs/CHECKER-REFERENCE.md",
+    reruns: ["checker#test:code", "checker#test:packed", "docs#build"],
+    spares: ["#prove", "compiler#", "#browser:course"],
+  },
+  {
+    file: "exercises/17-outbox/README.md",
+    reruns: ["17#prove-reports", "postgres#test:course", "site#browser:course", "docs#build"],
+    spares: ["#prove$", "18#", "#test:code", "#api"],
+  },
+  {
+    file: "exercises/17-outbox/grading/hidden.test.ts",
+    reruns: [
+      ...stageNames.map((stage) => `17#${stage}`),
+      "classroom#test:hidden",
+      "site#browser:repository",
+      "docs#build",
+    ],
+    spares: ["18#", "#measure", "#api", "#test:code", ":course", ":classes", ":pages"],
+  },
+  {
+    file: "exercises/00-warm-up/grading/hidden.test.ts",
+    reruns: ["00#prove", "grading#test:course", "workbook#test:classes", "site#browser:course"],
+    spares: ["01#", "#test:code"],
+  },
+  {
+    file: "solutions/02-coordinator-recovery/src/coordinator.ts",
+    reruns: ["02#prove", "07#prove", "protocols#test:code", "postgres#test:course", "tools#measure-costs"],
+    spares: ["01#", "harness#", "checker#"],
+  },
+  {
+    file: "packages/classroom/src/report/page.ts",
+    reruns: [
+      "classroom#test:code",
+      "workbook#test:classes",
+      "tools#test:classes",
+      "site#browser:repository",
+      "docs#api",
+    ],
+    spares: [
+      "#prove",
+      "#measure",
+      "intake#",
+      "workbook#test:course",
+      "workbook#test:hidden",
+      "#browser:course",
+      ":pages",
+    ],
+  },
+  {
+    file: "packages/diagram/src/board/style.ts",
+    reruns: ["diagram#test:code", "site#browser:course", "00#prove-reports", "docs#build"],
+    spares: ["#prove$", "#prove-variants", "#prove-budget", "explorer#", "compiler#"],
+  },
+  {
+    file: "packages/course/src/update/update-text.ts",
+    reruns: ["course#test:code", "workbook#test:course"],
+    spares: ["#prove$", "#prove-variants", "grading#", "classroom#test:course"],
+  },
+  {
+    file: "packages/tools/src/check/text-rules.ts",
+    reruns: ["tools#test:code"],
+    spares: ["#prove$", "#prove-variants", "#measure", "docs#", "harness#", "#browser:course"],
+  },
+  {
+    file: "packages/checker/src/standalone/slice.ts",
+    reruns: ["checker#test:code", "tools#test:classes"],
+    spares: ["#prove", "compiler#", "grading#", "#browser:course"],
+  },
+  {
+    file: "packages/explorer/src/search/successors.ts",
+    reruns: [
+      "00#prove",
+      "24#prove-variants",
+      "harness#test:code",
+      "workbook#test:course",
+      "site#browser:course",
+      "tools#measure-costs",
+    ],
+    spares: ["token#", "launcher#"],
+  },
+  {
+    file: "packages/grading/src/run/self-test-checks.ts",
+    reruns: ["00#prove", "00#prove-variants"],
+    spares: ["checker#"],
+  },
+  { file: "packages/tools/src/test/self-test.ts", reruns: ["00#prove", "00#prove-variants"], spares: ["docs#"] },
+  {
+    file: "packages/token/test/token.test.ts",
+    reruns: ["token#test:code"],
+    spares: ["#prove", "compiler#", ":course"],
+  },
+];
+
+it.each(edits)("an edit of $file reruns what it can break, and spares the rest", ({ file, reruns, spares }) => {
+  const actual = listReruns(file);
+
+  expect(actual).toEqual(expect.arrayContaining(reruns));
+  expect(actual.filter((id) => spares.some((part) => `${id}$`.includes(part)))).toEqual([]);
+});
+
+it("an edit of the glossary reruns at most four package suites", () => {
+  expect(listReruns("docs/GLOSSARY.md").filter((id) => id.includes("#test:")).length).toBeLessThanOrEqual(4);
+});

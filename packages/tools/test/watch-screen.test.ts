@@ -3,6 +3,7 @@
  * arrive.
  *
  * @module-tag thorough
+ * @module-tag repository
  */
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -2,6 +2,7 @@
  * The command `autograder`: its archive, and its refusals.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 
 import { readdirSync, statSync } from "node:fs";

@@ -3,6 +3,7 @@
  * own events.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { createHash } from "node:crypto";

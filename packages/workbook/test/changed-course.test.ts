@@ -3,6 +3,7 @@
  * track yet.
  *
  * @module-tag thorough
+ * @module-tag repository
  */
 
 import { execFileSync } from "node:child_process";

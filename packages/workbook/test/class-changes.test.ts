@@ -3,6 +3,7 @@
  * class with downloads.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

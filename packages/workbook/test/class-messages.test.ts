@@ -1,4 +1,8 @@
-/** Sentences of the commands for a class that instructors act on. */
+/**
+ * Sentences of the commands for a class that instructors act on.
+ *
+ * @module-tag classes
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Result } from "@workbook/classroom";

@@ -2,6 +2,7 @@
  * The instructor updates the course in the middle of a term.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 import { hashVisibleRequirements } from "@workbook/grading/edition";
 import { describe, expect, it } from "vitest";

@@ -2,6 +2,7 @@
  * The promises of the commands for a class to instructors.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

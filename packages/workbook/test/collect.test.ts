@@ -1,6 +1,8 @@
 /**
  * `collect` prints for each student the files that were taken, their source, and the reason for each file that was left
  * out.
+ *
+ * @module-tag classes
  */
 
 import { mkdirSync, writeFileSync } from "node:fs";

@@ -1,4 +1,8 @@
-/** The dashboard's main screen, with a keyboard but without a terminal. */
+/**
+ * The dashboard's main screen, with a keyboard but without a terminal.
+ *
+ * @module-tag course
+ */
 import { PassThrough, Writable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { type ExerciseStatus, readCourseStatus } from "@workbook/course/internal/course-status";

@@ -2,6 +2,7 @@
  * Commands as other programs use them: `--json` prints one value, and nothing else.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { describe, expect, it } from "vitest";
 import { inThisProcess, type Said } from "./command.ts";

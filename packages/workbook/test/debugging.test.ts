@@ -2,6 +2,7 @@
  * A replay under a debugger, and the recipes for debugging and unit tests that the docs give.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -181,7 +182,7 @@ function testIn(form: CourseForm): void {
     const runTest = () => runNode(home, join(root, "node_modules/vitest/vitest.mjs"), "run", "mine.test");
 
     solve();
-    const compiler = join(root, "node_modules/typescript/bin/tsc");
+    const compiler = join(root, "node_modules/typescript-native/bin/tsc");
     expect(runNode(home, compiler, "--noEmit", "-p", "exercises/00-warm-up")).toEqual({ code: 0, out: "" });
     expect(runTest()).toMatchObject({ code: 0, out: expect.stringContaining("1 passed") });
     addBug();

@@ -1,4 +1,8 @@
-/** The output of `export`, and the files that it writes. */
+/**
+ * The output of `export`, and the files that it writes.
+ *
+ * @module-tag classes
+ */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { classToExport, future, past } from "@workbook/classroom/internal/test/class-to-export";

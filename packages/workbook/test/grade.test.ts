@@ -2,6 +2,7 @@
  * What scripts and readers can rely on in the output of `grade`.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";

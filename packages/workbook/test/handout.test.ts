@@ -2,6 +2,7 @@
  * The files that learners get, judged by content: they contain no passage of a hidden file.
  *
  * @module-tag thorough
+ * @module-tag repository
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -87,7 +88,6 @@ describe("a handout", () => {
     expect(files.filter(isForLearners).filter((path) => path.startsWith("packages/protocols/"))).toEqual([
       "packages/protocols/package.json",
       "packages/protocols/tsconfig.json",
-      "packages/protocols/turbo.json",
     ]);
     expect(blackBoxManifest(textOf("packages/protocols/package.json"))).not.toContain("solution");
   });

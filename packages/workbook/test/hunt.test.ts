@@ -2,6 +2,7 @@
  * Hunts in the terminal.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";

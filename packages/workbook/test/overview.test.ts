@@ -1,4 +1,8 @@
-/** The layout of the course overview. */
+/**
+ * The layout of the course overview.
+ *
+ * @module-tag course
+ */
 import { stripVTControlCharacters } from "node:util";
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { expect, it } from "vitest";

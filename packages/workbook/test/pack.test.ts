@@ -1,3 +1,4 @@
+/** @module-tag classes */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { collectClass } from "@workbook/classroom";

@@ -2,6 +2,7 @@
  * In the terminal, `hint` prints a step's recipe, and a solved exercise and a finished track say what follows.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { describeEnding } from "@workbook/course/internal/next-exercise";
 import type { ExerciseProgress } from "@workbook/course/internal/progress";

@@ -1,4 +1,8 @@
-/** Programs as users wrote them for earlier versions. They compile, and do what they did. */
+/**
+ * Programs as users wrote them for earlier versions. They compile, and do what they did.
+ *
+ * @module-tag course
+ */
 import { story, toHtml, toSvg, toText } from "@workbook/diagram";
 import { explore } from "@workbook/explorer";
 import { ownNodes, playScript } from "@workbook/grading";

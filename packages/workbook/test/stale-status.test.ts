@@ -1,4 +1,8 @@
-/** The status describes one version of a learner's code, and says when the files are no longer that version. */
+/**
+ * The status describes one version of a learner's code, and says when the files are no longer that version.
+ *
+ * @module-tag course
+ */
 
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

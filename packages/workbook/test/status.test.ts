@@ -1,4 +1,8 @@
-/** The status that the dashboard computes from a learner's stored progress. */
+/**
+ * The status that the dashboard computes from a learner's stored progress.
+ *
+ * @module-tag course
+ */
 
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { markForRegrade, type Progress, readProgress, recordGrade } from "@workbook/course/internal/progress";

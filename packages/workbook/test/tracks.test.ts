@@ -2,6 +2,7 @@
  * The tracks in the overview, and the exercise that comes next.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { stripVTControlCharacters } from "node:util";
 import { type CourseStatus, findNext, readCourseStatus } from "@workbook/course/internal/course-status";

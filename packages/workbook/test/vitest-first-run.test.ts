@@ -2,6 +2,7 @@
  * Vitest as a learner's first command: its watch mode starts, and untouched exercises cost no search.
  *
  * @module-tag thorough
+ * @module-tag hidden
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

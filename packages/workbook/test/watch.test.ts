@@ -2,6 +2,7 @@
  * A watch grades again whenever a file changes.
  *
  * @module-tag thorough
+ * @module-tag repository
  */
 
 import { type ChildProcess, spawn } from "node:child_process";

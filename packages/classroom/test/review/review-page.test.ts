@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { findRoot, type RequirementRecord, readVariants } from "@workbook/grading";
 import { describe, expect, it } from "vitest";
 import { renderReview } from "../../src/review/index.ts";

@@ -3,6 +3,7 @@
  * `src/` themselves.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 
 import { copyFileSync, rmSync, symlinkSync } from "node:fs";

@@ -14,11 +14,11 @@ export { type ServedSite, serveFolder as serveSite } from "../serve-folder.ts";
 export const dist = join(root, "docs", ".vitepress", "dist");
 
 /**
- * Builds the whole site into `dist`.
+ * Builds the whole site into `dist` as `npm run build` does, from turbo's cache if it can.
  * @throws Error when the build fails, as it does for a broken link
  */
 export async function buildSite(): Promise<void> {
-  const args = [runSource, join("packages", "site", "src", "build.ts")];
+  const args = [runSource, join("packages", "tools", "src", "tasks", "root-script.ts"), "build"];
   await promisify(execFile)(process.execPath, args, { cwd: root }).catch(({ stdout, stderr }) => {
     throw new Error(`the site failed to build:\n${stdout}${stderr}`);
   });

@@ -2,11 +2,8 @@
 import { type Browser, chromium as driver } from "playwright-core";
 import { chromium } from "./chromium.ts";
 
-/**
- * Only a hang takes this long, even on a slow and busy machine. It's below a test's timeout, so that the error names
- * what was awaited.
- */
-const timeoutMs = 10 * 60_000;
+/** Only a hang takes this long, even on a slow and busy machine. */
+const defaultTimeoutMs = 10 * 60_000;
 
 /** Optimizing esbuild's WebAssembly takes much of the processor time of a page that lives for a few seconds. */
 const baselineWasmOnly = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering";
@@ -15,7 +12,7 @@ const baselineWasmOnly = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering
  * Background networking is off, so nothing leaves the machine. A benchmark sets `optimizesWasm`, as a reader's browser
  * does.
  */
-export async function launch({ optimizesWasm = false } = {}): Promise<Browser> {
+export async function launch({ optimizesWasm = false, timeoutMs = defaultTimeoutMs } = {}): Promise<Browser> {
   const browser = await driver.launch({
     executablePath: chromium,
     args: [

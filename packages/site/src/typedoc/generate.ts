@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { promisify, stripVTControlCharacters } from "node:util";
 
 const stampPath = "docs/api/.sources";
@@ -13,9 +13,10 @@ export function readStamp(root: string): string | undefined {
   return existsSync(join(root, stampPath)) ? readFileSync(join(root, stampPath), "utf8") : undefined;
 }
 
-/** Hashes the names, sizes and modification times of the files that TypeDoc reads. */
+/** Hashes the files that TypeDoc reads, by content, so that a reference from turbo's cache is valid in any clone. */
 export function fingerprintSources(root: string): string {
   const folders = readdirSync(join(root, "packages"))
+    .filter((name) => name !== "test-kit" && name !== "tools")
     .map((name) => join(root, "packages", name, name === "site" ? "src/typedoc" : "src"))
     .filter((folder) => existsSync(folder));
 
@@ -27,9 +28,9 @@ export function fingerprintSources(root: string): string {
   ];
 
   const hash = createHash("sha256");
-  for (const file of files) {
+  for (const file of files.sort()) {
     const stats = statSync(file, { throwIfNoEntry: false });
-    if (stats?.isFile()) hash.update(`${file} ${stats.size} ${stats.mtimeMs}\n`);
+    if (stats?.isFile()) hash.update(`${relative(root, file)} ${stats.size}\n`).update(readFileSync(file));
   }
   return hash.digest("hex");
 }

@@ -2,6 +2,7 @@
  * `npm start` generates the API reference on demand. The course is a copy of the tracked files, so it has no docs/api.
  *
  * @module-tag release
+ * @module-tag repository
  */
 
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
@@ -11,9 +12,10 @@ import { createTempFolder } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
 import { findA11yViolations } from "./accessibility.ts";
 import { linkPackages } from "./class-site.ts";
+import { launch, recordOutput } from "./evidence.ts";
+import { longWait } from "./waits.ts";
 
 const course = createTempFolder("api-on-demand-");
 let dashboard: ChildProcess;
@@ -26,7 +28,7 @@ beforeAll(async () => {
   for (const file of files) cpSync(join(root, file), join(course, file));
   linkPackages(course);
   const args = ["packages/launcher/src/run-source.js", "packages/workbook/src/main.ts", "start"];
-  dashboard = spawn(process.execPath, args, { cwd: course, stdio: ["ignore", "pipe", "inherit"] });
+  dashboard = recordOutput(spawn(process.execPath, args, { cwd: course, stdio: ["ignore", "pipe", "pipe"] }));
   site = await new Promise((resolve, reject) => {
     let output = "";
     dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
@@ -37,6 +39,8 @@ beforeAll(async () => {
   });
   browser = await launch();
   page = await browser.newPage();
+  // Any page of this server may have to wait for TypeDoc or for a restart.
+  page.setDefaultTimeout(longWait.timeout);
 });
 
 afterAll(async () => {

@@ -1,4 +1,8 @@
-/** The API reference of the built site: its entry page, and what it keeps out of the way. */
+/**
+ * The API reference of the built site: its entry page, and what it keeps out of the way.
+ *
+ * @module-tag repository
+ */
 import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { readPage, type ServedSite } from "../../src/testing/built-site.ts";

@@ -1,6 +1,8 @@
 /**
  * A class's report, as an instructor and a student have it: from files, on a wide screen and on a narrow one, by day
  * and by night.
+ *
+ * @module-tag repository
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -13,7 +15,7 @@ import { findRoot } from "@workbook/grading";
 import { inProcessExecutor, macrotaskEnvironment, sourceOf } from "@workbook/harness";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { hasty, hastyOptions } from "./hasty.ts";
 
 declare const axe: { run(): Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> };

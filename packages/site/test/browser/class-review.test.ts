@@ -1,12 +1,16 @@
-/** An instructor goes through a class's report on a laptop's screen, with the pages' own security policy in force. */
+/**
+ * An instructor goes through a class's report on a laptop's screen, with the pages' own security policy in force.
+ *
+ * @module-tag repository
+ */
 import { pathToFileURL } from "node:url";
 import { writeReport } from "@workbook/classroom";
 import { classWithBugs, markup } from "@workbook/classroom/internal/test/class-with-bugs";
 import { findRoot } from "@workbook/grading";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
 import { findA11yViolations } from "./accessibility.ts";
+import { launch } from "./evidence.ts";
 
 let browser: Browser;
 let page: Page;

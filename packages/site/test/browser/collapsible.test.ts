@@ -1,5 +1,7 @@
 /**
  * Readers open what they need: a term beside its link, one part of a long page, and the exercise at which they stopped.
+ *
+ * @module-tag pages
  */
 import { exerciseIds } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";

@@ -1,4 +1,8 @@
-/** The course page's map, and the reader's progress on it, in the sidebar and on the first page. */
+/**
+ * The course page's map, and the reader's progress on it, in the sidebar and on the first page.
+ *
+ * @module-tag pages
+ */
 import { readTracks } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
@@ -6,6 +10,7 @@ import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
 import { openLesson, replaceLine } from "./one-lesson.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -52,7 +57,7 @@ describe("a reader's progress", () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", "      this.shipped.add(id);");
     await page.keyboard.press("Control+Enter");
-    await page.locator('.VPSidebar [data-progress="solved"]').waitFor({ state: "attached" });
+    await page.locator('.VPSidebar [data-progress="solved"]').waitFor({ ...longWait, state: "attached" });
     await page.locator(".lesson-header summary", { hasText: "Menu" }).click();
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await page.locator(".course-map").getByRole("link", { name: "Continue with 01" }).waitFor();

@@ -1,4 +1,8 @@
-/** The dashboard: the output of `npm start`, the pages at its URLs, and its shutdown. */
+/**
+ * The dashboard: the output of `npm start`, the pages at its URLs, and its shutdown.
+ *
+ * @module-tag repository
+ */
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
@@ -6,7 +10,8 @@ import { runSource } from "@workbook/launcher";
 import { root } from "@workbook/workbook";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch, recordOutput } from "./evidence.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 
 let browser: Browser;
@@ -16,14 +21,16 @@ let output = "";
 beforeAll(async () => {
   browser = await launch();
   const main = join("packages", "workbook", "src", "main.ts");
-  dashboard = spawn(process.execPath, [runSource, main, "start"], {
-    cwd: root,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  dashboard = recordOutput(
+    spawn(process.execPath, [runSource, main, "start"], {
+      cwd: root,
+      stdio: ["ignore", "pipe", "pipe"],
+    }),
+  );
   await new Promise<void>((resolve, reject) => {
     dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
-    dashboard.stdout?.on("data", (text: Buffer) => {
-      output += text.toString();
+    dashboard.stdout?.on("data", (text: string) => {
+      output += text;
       if (findUrl("Course site") && findUrl("Vitest UI")) resolve();
     });
   });
@@ -44,8 +51,8 @@ describe("the dashboard", () => {
     ["Vitest UI", "exercises/01-two-phase-commit"],
   ])("shows the %s", async (name, words) => {
     const { page, complaints, departures } = await watchedPage(browser);
-    await page.goto(findUrl(name)!);
-    await page.getByText(words).first().waitFor();
+    await page.goto(findUrl(name)!, longWait);
+    await page.getByText(words).first().waitFor(longWait);
     expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
     await page.close();
   });

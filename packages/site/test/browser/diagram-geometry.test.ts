@@ -11,8 +11,8 @@ import * as unusualRuns from "@workbook/diagram/internal/test/support/runs";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
 import type * as Inspector from "./diagram-defects.ts";
+import { launch } from "./evidence.ts";
 
 declare const inspector: typeof Inspector;
 

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
 import { openWorkbench, replaceLine, showCode } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { type Look, watchedPage } from "./watched-page.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
@@ -88,7 +89,7 @@ it("grades despite a type error, reports a syntax error once, and lets the keybo
   const problems = bench.locator(".cm-problems");
   await replaceLine(bench, 'todo("1b', misspelledVote);
   await page.keyboard.press("Control+Enter");
-  await shown(bench.locator(".failure"));
+  await bench.locator(".failure").waitFor(longWait);
   await showCode(page);
   await bench.locator(".cm-content").focus();
   await shown(problems.getByText("have no overlap"));
@@ -147,7 +148,7 @@ it("edits and grades as usual when the language service can't be loaded", async 
   await page.keyboard.type("swit");
   await shown(bench.getByRole("option", { name: "switch" }).first());
   await page.keyboard.press("Control+Enter");
-  await shown(bench.locator(".failure"));
+  await bench.locator(".failure").waitFor(longWait);
   expect(errors).toEqual([]);
   await page.close();
 });

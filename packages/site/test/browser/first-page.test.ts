@@ -1,4 +1,8 @@
-/** The first page of the course site, and its demo. */
+/**
+ * The first page of the course site, and its demo.
+ *
+ * @module-tag pages
+ */
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
@@ -6,6 +10,7 @@ import { describe, expect, it } from "vitest";
 import { findFile, type ServedSite } from "../../src/testing/built-site.ts";
 import { playedPage } from "./played-page.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -31,11 +36,11 @@ describe("the first page", () => {
     await page.getByLabel("Your line").press("Enter");
     await words.getByText("doesn't have a Yes from everyone").waitFor();
     await page.getByRole("button", { name: "Try every schedule" }).click();
-    await page.getByRole("heading", { name: "It passes them all." }).waitFor();
+    await page.getByRole("heading", { name: "It passes them all." }).waitFor(longWait);
     // This line remembers only the last voter. With two participants it is enough.
     await page.getByRole("button", { name: "this.last" }).click();
     await page.getByRole("button", { name: /the guarantee is violated/ }).click();
-    await words.getByText("one participant never voted Yes").waitFor();
+    await words.getByText("one participant never voted Yes").waitFor(longWait);
     expect([...complaints, ...departures]).toEqual([]);
     await page.close();
   });
@@ -73,12 +78,12 @@ describe("the first page", () => {
     await write("this.count +;");
     await words.getByText("Unexpected token").waitFor();
     await write("for (;;);");
-    await words.getByText("This line never finishes.").waitFor();
+    await words.getByText("This line never finishes.").waitFor(longWait);
     await write("this.votes.add(from);");
     await words.getByText("reading 'add'").waitFor();
     await write("this.count = 0;");
     await page.getByRole("button", { name: "Try every schedule" }).click();
-    await page.getByRole("heading", { name: "Now it never commits." }).waitFor();
+    await page.getByRole("heading", { name: "Now it never commits." }).waitFor(longWait);
     await page.close();
   });
 });

@@ -1,4 +1,8 @@
-/** A reader plays hunts on the site: from the entrance to the fix, with quick clicks, a reload and a failing worker. */
+/**
+ * A reader plays hunts on the site: from the entrance to the fix, with quick clicks, a reload and a failing worker.
+ *
+ * @module-tag repository
+ */
 import { formatHuntName, isOffered, pickHuntOfTheDay } from "@workbook/adversary/internal";
 import { exerciseIds } from "@workbook/grading";
 import { huntsOf, root } from "@workbook/workbook";

@@ -1,4 +1,5 @@
 /** A learner's own copy of the course, and their commands in a real pseudo-terminal. */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, symlinkSync } from "node:fs";
@@ -10,6 +11,7 @@ import { root } from "@workbook/workbook";
 import { type CourseForm, copyCourse } from "@workbook/workbook/internal/test/course-copy";
 import { dist } from "../../src/testing/built-site.ts";
 import { sleep } from "../../src/util.ts";
+import { recordOutput } from "./evidence.ts";
 
 /** Returns the learner's folder. An installed course gets the site as it was last built. */
 export function copyCourseWithSite(form: CourseForm): string {
@@ -36,7 +38,7 @@ export class LearnerTerminal {
 
   constructor(command: string, cwd: string) {
     const args = ["-qefc", `stty cols 100 rows 35; echo "group $$"; ${command}`, "/dev/null"];
-    const child = spawn("script", args, { cwd, stdio: ["pipe", "pipe", "inherit"] });
+    const child = recordOutput(spawn("script", args, { cwd, stdio: ["pipe", "pipe", "pipe"] }));
     child.stdout.setEncoding("utf8").on("data", (text) => {
       this.output += text;
     });

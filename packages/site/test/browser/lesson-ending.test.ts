@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
 import { openLesson, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
@@ -79,7 +80,7 @@ it("the last exercise of a track names the track, and offers the others and a hu
   const { page, bench, complaints } = await openLesson(visit.browser, visit.site, { width: 1280, height: 720 });
   await replaceLine(bench, "todo(", "this.shipped.add(id);");
   await page.keyboard.press("Control+Enter");
-  await bench.getByRole("link", { name: "Hunt a bug" }).waitFor();
+  await bench.getByRole("link", { name: "Hunt a bug" }).waitFor(longWait);
   const headline = bench.getByText("You've finished the Core track.");
   expect(await headline.count()).toBe(0);
 

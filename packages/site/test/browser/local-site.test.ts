@@ -7,10 +7,11 @@ import { root } from "@workbook/workbook";
 import type { CourseForm } from "@workbook/workbook/internal/test/course-copy";
 import { strFromU8, unzipSync } from "fflate";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { copyCourseWithSite, LearnerTerminal } from "./learner-terminal.ts";
 import { openFileMenu, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { visitSite } from "./whole-site.ts";
 
 const exercise = "exercises/00-warm-up";
@@ -31,7 +32,9 @@ const readDisk = (path = "src/shop.ts") => readFileSync(join(home, exercise, pat
 const saveInEditor = (text: string, path = "src/shop.ts") => writeFileSync(join(home, exercise, path), text);
 const lessonUrl = () => new URL(`/${exercise}/`, link).href;
 const editInPage = (text: string, line: string) => replaceLine(page.locator(".workbench"), text, line);
-const see = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor();
+const find = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).first();
+const see = (text: string | RegExp) => find(text).waitFor();
+const seeGrade = (text: string | RegExp) => find(text).waitFor(longWait);
 const toJson = (output: string) => output.slice(output.indexOf("{"), output.lastIndexOf("}") + 1);
 const press = (name: string) => page.getByRole("button", { name }).click();
 
@@ -57,7 +60,6 @@ function setUp(form: CourseForm): void {
     await startDashboard();
     page = await browser.newPage({ viewport });
   });
-  afterEach(() => keep(page, "local-last"));
   afterAll(async () => {
     await page?.close();
     await dashboard.kill();
@@ -67,13 +69,13 @@ function setUp(form: CourseForm): void {
 
 function testMainPath(): void {
   it("shows the failing run of a save on disk, also after a reload", async () => {
-    await page.goto(link);
-    await page.waitForURL(({ search }) => search === "");
-    await page.goto(lessonUrl());
-    await see(`Your code is in ${exercise}/src`);
+    await page.goto(link, longWait);
+    await page.waitForURL(({ search }) => search === "", longWait);
+    await page.goto(lessonUrl(), longWait);
+    await find(`Your code is in ${exercise}/src`).waitFor(longWait);
 
     saveInEditor(buggy);
-    await see("30 of 100");
+    await seeGrade("30 of 100");
     await dashboard.waitFor(/Warm-up.* 30\/100/);
 
     await page.reload();
@@ -106,7 +108,7 @@ function testGuidance(): void {
 
   it("names a todo that is left beside the answer", async () => {
     saveInEditor(starter.replace(/ *todo\("/, `${fix}\n$&`));
-    await see(todoAdvice);
+    await seeGrade(todoAdvice);
     await keep(page, "local-todo");
   });
 
@@ -131,7 +133,7 @@ function testGuidance(): void {
 function testAccidents(): void {
   it("asks which version to use if both sides have changed, and keeps the other", async () => {
     saveInEditor(withLine(fix));
-    await see("100 of 100");
+    await seeGrade("100 of 100");
 
     // The editor saves just before the page's write arrives.
     await page.route("**/src/files", (route) => {
@@ -157,11 +159,11 @@ function testAccidents(): void {
     await keep(page, "local-offline");
 
     await startDashboard();
-    await expect.poll(readDisk).toBe(withLine(`${fix} // offline`));
+    await expect.poll(readDisk, longWait).toBe(withLine(`${fix} // offline`));
   });
 
   it("keeps a file's CRLF line endings", async () => {
-    await see("Saved in src/ on disk");
+    await find("Saved in src/ on disk").waitFor(longWait);
     saveInEditor(buggy.replaceAll("\n", "\r\n"));
     await editInPage("forgets the order", fix);
     await expect.poll(readDisk).toBe(withLine(fix).replaceAll("\n", "\r\n"));
@@ -178,9 +180,9 @@ function testReleasedStorage(): void {
     await page.close();
     saveInEditor(buggy);
     page = await browser.newPage({ viewport, storageState });
-    await page.goto(lessonUrl() + new URL(link).search);
-    await see("This browser has a draft");
-    await see("30 of 100");
+    await page.goto(lessonUrl() + new URL(link).search, longWait);
+    await find("This browser has a draft").waitFor(longWait);
+    await seeGrade("30 of 100");
     await keep(page, "local-import");
     expect(readDisk()).toBe(buggy);
 
@@ -194,22 +196,22 @@ function testReleasedStorage(): void {
 function testReplacedFiles(): void {
   it("follows a reset, a checkpoint and a Git checkout", async () => {
     await run("npm run reset -- 00");
-    await see("Step 1 has a todo left");
+    await seeGrade("Step 1 has a todo left");
     await run("npm run reset -- 00 --checkpoint 1 --show-me");
-    await see("100 of 100");
+    await seeGrade("100 of 100");
 
     const folder = join(home, exercise);
     git(folder, "init");
     git(folder, "add", "src");
     rmSync(join(folder, "src"), { recursive: true });
-    await see(/^0 of 100/);
+    await seeGrade(/^0 of 100/);
     git(folder, "checkout", "src");
-    await see("100 of 100");
+    await seeGrade("100 of 100");
   });
 
   it("records a grade that status and replay can use", async () => {
     saveInEditor(buggy);
-    await see("30 of 100");
+    await seeGrade("30 of 100");
     await expect.poll(() => run("npm run status")).toMatch(/Warm-up.* 30\/100/);
     expect(await run("npm run replay -- 00 once")).toContain("✗");
   });
@@ -219,7 +221,7 @@ function testReplacedFiles(): void {
     const { points, step } = JSON.parse(await run("npm run -s status -- --json").then(toJson)).exercises[1];
 
     await page.goto(new URL("/exercises/01-two-phase-commit/", link).href);
-    await see(`${points} of 100`);
+    await seeGrade(`${points} of 100`);
     expect([step, page.url()]).toEqual([expect.stringMatching(/^Step 3/), expect.stringContaining("#step-3")]);
     await keep(page, "local-step");
     await page.goto(lessonUrl());
@@ -239,12 +241,12 @@ function testOtherFiles(): void {
     await see("Saved in test/ on disk");
     saveInEditor(`// from the editor\n${readDisk("test/mine.test.ts")}`, "test/mine.test.ts");
     await see("// from the editor");
-    await see(/catch \d+ of/);
+    await seeGrade(/catch \d+ of/);
 
     await page.reload();
     await press("mine.test.ts");
     await page.getByRole("tab", { name: "Result" }).click();
-    await see(/catch \d+ of/);
+    await seeGrade(/catch \d+ of/);
     await keep(page, "local-tests");
   });
 
@@ -256,7 +258,7 @@ function testOtherFiles(): void {
     await editInPage('todo("', fix);
     await page.keyboard.press("Control+Enter");
 
-    await see("100 of 100");
+    await seeGrade("100 of 100");
     await see("This code is only in this browser");
     await keep(page, "local-without-link");
     expect(readDisk()).toBe(starter);

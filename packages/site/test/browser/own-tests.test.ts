@@ -6,6 +6,7 @@ import { expect, it } from "vitest";
 import { extractSources, extractTests } from "../../src/workbench/files/archive.ts";
 import { openFileMenu, openLesson, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
 const exercise = "00-warm-up";
@@ -26,14 +27,14 @@ it("a reader's tests catch more bugs with more faults, and are included in the a
     await replaceLine(bench, "toHold()", `expect(await explore(warmUp({ orders: 1 }), rules(1, ${faults}))).toHold();`);
     await bench.getByRole("button", { name: "Grade tests" }).click();
     // The note on changed tests goes together with the earlier verdict.
-    await bench.getByText("You've changed your tests").waitFor({ state: "detached" });
-    await summary.filter({ hasNotText: /Grading|should pass/ }).waitFor();
+    await bench.getByText("You've changed your tests").waitFor({ ...longWait, state: "detached" });
+    await summary.filter({ hasNotText: /Grading|should pass/ }).waitFor(longWait);
     const sentence = `^Your tests catch (\\d+) of ${wrong} bugs, and accept ${right} of ${right} correct implementations.$`;
     expect(await summary.textContent()).toMatch(new RegExp(sentence));
     return Number(new RegExp(sentence).exec((await summary.textContent())!)![1]);
   };
   const few = await caughtWith("none");
-  await bench.getByRole("heading", { name: "The shortest counterexample for a bug they miss" }).waitFor();
+  await bench.getByRole("heading", { name: "The shortest counterexample for a bug they miss" }).waitFor(longWait);
   await bench.getByRole("slider", { name: "Time" }).waitFor();
   await keep(page, "own-tests");
   expect(await caughtWith("{ ...none, duplicates: 1 }")).toBeGreaterThan(few);

@@ -3,6 +3,7 @@
  *
  * @module-tag release
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -12,8 +13,10 @@ import { readSources } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import { copyCourse, runNode } from "@workbook/workbook/internal/test/course-copy";
 import { afterEach, beforeAll, expect, it } from "vitest";
+import { recordOutput } from "./evidence.ts";
 import { openWorkbench } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
@@ -58,14 +61,15 @@ function askTerminal(id: string): Said {
 }
 
 async function askVitest(id: string, name: string): Promise<Said> {
-  ui = spawn(process.execPath, [...command, "grade", id, "--ui"], { cwd: home });
+  ui = recordOutput(spawn(process.execPath, [...command, "grade", id, "--ui"], { cwd: home }));
   const [url] = /http\S+/.exec(String(await once(ui.stdout!, "data")))!;
   const { page } = await watchedPage(visit.browser, { height: 720 });
   await page.goto(url);
-  await page.getByText(`exercises/${id}`).click();
+  await page.getByText(`exercises/${id}`).click(longWait);
 
   const banner = page.locator("#workbook-banner.failed");
   const picture = banner.locator("img");
+  await picture.waitFor(longWait);
   await picture.evaluate((image) => (image as HTMLImageElement).decode());
   const { y, height } = (await picture.boundingBox())!;
   expect(y + height, "the picture is in view").toBeLessThanOrEqual(720);
@@ -93,7 +97,7 @@ async function askSite(id: string, files: Files): Promise<Said> {
     await page.keyboard.insertText(text);
   }
   await bench.getByRole("button", { name: "Grade", exact: true }).click();
-  await summary.getByText("Your score").waitFor();
+  await summary.getByText("Your score").waitFor(longWait);
   if ((await bench.locator(".failure").count()) === 0) await bench.getByRole("button", { name: "Go to step" }).click();
   await bench.getByRole("button", { name: "Hint", exact: true }).click();
 

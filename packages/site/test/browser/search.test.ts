@@ -1,4 +1,8 @@
-/** The site's search: a concept finds its lesson, and a name finds its API page. */
+/**
+ * The site's search: a concept finds its lesson, and a name finds its API page.
+ *
+ * @module-tag repository
+ */
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
 import { watchedPage } from "./watched-page.ts";

@@ -8,7 +8,7 @@ import { inProcessExecutor, macrotaskEnvironment, sourceOf, type Trace } from "@
 import { build } from "esbuild";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { hasty, hastyOptions } from "./hasty.ts";
 
 declare const drawing: { toHtml: typeof toHtml; toSvg: typeof toSvg; toText: typeof toText };

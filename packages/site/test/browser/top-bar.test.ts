@@ -1,4 +1,8 @@
-/** The top bar, and the look of the pages that `site.test.ts` doesn't visit. */
+/**
+ * The top bar, and the look of the pages that `site.test.ts` doesn't visit.
+ *
+ * @module-tag repository
+ */
 import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";

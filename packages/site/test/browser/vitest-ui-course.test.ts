@@ -1,4 +1,8 @@
-/** A learner takes the warm-up in the Vitest UI of `npm start`. */
+/**
+ * A learner takes the warm-up in the Vitest UI of `npm start`.
+ *
+ * @module-tag repository
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -7,8 +11,9 @@ import { root } from "@workbook/workbook";
 import { copyCourse } from "@workbook/workbook/internal/test/course-copy";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch, recordOutput } from "./evidence.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 
 let home: string;
@@ -19,7 +24,7 @@ let url: string | undefined;
 beforeAll(async () => {
   home = copyCourse("an installed course");
   const packages = join(home, "node_modules", "distributed-transactions-workbook", "packages");
-  dashboard = spawn(process.execPath, [join(packages, "launcher", "bin.cjs"), "start"], { cwd: home });
+  dashboard = recordOutput(spawn(process.execPath, [join(packages, "launcher", "bin.cjs"), "start"], { cwd: home }));
   browser = await launch();
   for (let said = ""; url === undefined; url = /http\S+__vitest__\//.exec(said)?.[0])
     said += String(await once(dashboard.stdout!, "data"));
@@ -34,12 +39,12 @@ it("the Vitest UI shows the current code's score, and nothing green until it pas
   const { page, complaints } = await watchedPage(browser);
   const shop = join(home, "exercises", "00-warm-up", "src", "shop.ts");
   const shows = async (tone: string, words: string | RegExp) => {
-    await page.locator(`#workbook-banner.${tone}`, { hasText: words }).waitFor();
+    await page.locator(`#workbook-banner.${tone}`, { hasText: words }).waitFor(longWait);
     expect(await page.textContent("#app")).not.toMatch(/All tests passed|passed without any errors/);
     await keep(page, `vitest-ui-course-${tone}`);
   };
   await page.goto(url!);
-  await page.locator("#workbook-banner", { hasText: /00-warm-up: Step 1 of/ }).waitFor();
+  await page.locator("#workbook-banner", { hasText: /00-warm-up: Step 1 of/ }).waitFor(longWait);
   await keep(page, "vitest-ui-opening");
   await page.getByText("exercises/00-warm-up").click();
   await shows("neutral", /To do: exercises\/00-warm-up\/src\/shop\.ts:\d+/);

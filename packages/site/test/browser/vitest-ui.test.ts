@@ -2,8 +2,9 @@
 import { root, startUi, version } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 
 const exercise = "01-two-phase-commit";
@@ -43,8 +44,8 @@ afterAll(async () => {
 async function openReport(page: Page, mutant: string): Promise<void> {
   await page.goto(ui.url);
   // A click with the mouse would scroll the name, which is longer than its line, until its end is seen.
-  await page.getByText(`[mutant:${mutant}]`).first().dispatchEvent("click");
-  await page.getByTestId("report").waitFor();
+  await page.getByText(`[mutant:${mutant}]`).first().dispatchEvent("click", {}, longWait);
+  await page.getByTestId("report").waitFor(longWait);
   await page.mouse.move(640, 700);
 }
 

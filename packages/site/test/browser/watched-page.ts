@@ -17,6 +17,12 @@ export interface Look {
   readonly colorScheme?: "light" | "dark";
 }
 
+/** A phone and a laptop, with one colour scheme each. */
+export const looks = [
+  { width: 390, colorScheme: "light" },
+  { width: 1280, colorScheme: "dark" },
+] as const;
+
 /** Opens an empty page that is watched from its beginning: in a window of its own, or as another tab of a context. */
 export async function watchedPage(browser: Browser | BrowserContext, look: Look = {}): Promise<WatchedPage> {
   const { width = 1280, height = 900, colorScheme = "light" } = look;

@@ -3,7 +3,7 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll } from "vitest";
 import { buildSite, dist, type ServedSite, serveSite } from "../../src/testing/built-site.ts";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { withReviewPage } from "./secrets.ts";
 
 /** A browser, and the site that it visits. */

@@ -1,4 +1,8 @@
-/** Archives go from a lesson's page to a class and to a local workbook, and back. */
+/**
+ * Archives go from a lesson's page to a class and to a local workbook, and back.
+ *
+ * @module-tag repository
+ */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -22,12 +23,12 @@ describe("a broken protocol of a lesson", () => {
     await page.goto(site.at("/exercises/00-warm-up/#your-task"));
     await page.getByRole("button", { name: "Open this protocol" }).click();
     const bench = page.getByRole("region", { name: "An experiment" });
-    await bench.getByText("The bug is still there.").waitFor();
+    await bench.getByText("The bug is still there.").waitFor(longWait);
     await bench.getByRole("slider", { name: "Time" }).waitFor();
     const emits = "      this.ctx.emit({ shipped: id });";
     await replaceLine(bench, emits, `${emits}\n      this.shipped.add(id);`);
     await page.keyboard.press("Control+Enter");
-    await bench.getByText("the failing run is gone").waitFor();
+    await bench.getByText("the failing run is gone").waitFor(longWait);
     expect(await page.evaluate(() => localStorage.getItem("workbook:/:00-warm-up"))).toBeNull();
     expect(complaints).toEqual([]);
     await page.close();
@@ -53,7 +54,7 @@ describe("the adversary's page", () => {
     await first.click();
     await page.getByText("1 move.").waitFor();
     await page.getByRole("button", { name: "Show me" }).click();
-    await page.getByText(/no way to break your protocol in any of its \d+ states/).waitFor();
+    await page.getByText(/no way to break your protocol in any of its \d+ states/).waitFor(longWait);
     await keep(page, "adversary-own");
     await page.reload();
     await page.getByText("1 move.").waitFor();

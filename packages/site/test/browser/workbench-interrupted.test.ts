@@ -8,6 +8,7 @@ import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { openedWorkbench, openLesson, openWorkbench, reloadClosed, replaceLine } from "./one-lesson.ts";
+import { longWait } from "./waits.ts";
 import { visitSite } from "./whole-site.ts";
 
 const answer = "      this.shipped.add(id);";
@@ -30,14 +31,17 @@ describe("the workbench", () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", slow);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await bench.locator(".requirements .passed").first().waitFor({ state: "attached" });
+    await bench
+      .locator(".requirements .passed")
+      .first()
+      .waitFor({ ...longWait, state: "attached" });
     await page.reload();
     await openedWorkbench(page);
     expect(await summary.textContent()).toMatch(/^Click Grade to check your code\./);
     expect(await bench.locator(".requirements .passed").count()).toBe(0);
     await replaceLine(bench, "id === 3", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     await page.close();
   });
 
@@ -47,7 +51,7 @@ describe("the workbench", () => {
     for (const line of [`${answer} // once`, `${answer} // twice`]) {
       await replaceLine(bench, line.includes("once") ? "todo(" : "// once", line);
       await bench.getByRole("button", { name: "Grade" }).click();
-      await summary.getByText("All requirements pass").waitFor();
+      await summary.getByText("All requirements pass").waitFor(longWait);
     }
     await page.unroute("**/*");
     await page.reload();
@@ -62,7 +66,7 @@ describe("the workbench", () => {
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await replaceSite(page);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await bench.getByRole("slider", { name: "Time" }).first().waitFor();
+    await bench.getByRole("slider", { name: "Time" }).first().waitFor(longWait);
     expect(await bench.getByRole("alert").count()).toBe(0);
     await page.close();
   });

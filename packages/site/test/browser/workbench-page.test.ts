@@ -7,6 +7,7 @@ import { extractSources } from "../../src/workbench/files/archive.ts";
 import { findA11yViolations } from "./accessibility.ts";
 import { openedWorkbench, openFileMenu, openLesson, openPart, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { visitSite } from "./whole-site.ts";
 
 const answer = "      this.shipped.add(id);";
@@ -22,7 +23,7 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary, complaints, departures } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All requirements pass: 100 of 100 points.").waitFor();
+    await summary.getByText("All requirements pass: 100 of 100 points.").waitFor(longWait);
     expect(await bench.locator(".requirements .passed").count()).toBe(4);
     expect(await bench.getByText("Next: Two-phase commit").count()).toBe(1);
     await page.reload();
@@ -43,7 +44,7 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390, colorScheme: "dark" });
     await replaceLine(bench, "todo(", "");
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText(/^Your score: \d\d of 100 points/).waitFor();
+    await summary.getByText(/^Your score: \d\d of 100 points/).waitFor(longWait);
     expect(await bench.locator(".failure").textContent()).toContain("the shop shipped order 1 twice");
     const time = bench.getByRole("slider", { name: "Time" });
     await time.press("End");
@@ -117,7 +118,7 @@ describe("the workbench on a lesson's page", () => {
     expect(await backup.count()).toBe(0);
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     const [archive] = await Promise.all([page.waitForEvent("download"), backup.click()]);
     const file = { name: archive.suggestedFilename(), content: readFileSync(await archive.path()) };
     expect(extractSources("00-warm-up", [file]).get("shop.ts")).toContain(answer);
@@ -151,7 +152,7 @@ describe("the workbench on a lesson's page", () => {
     await summary.getByText("Stopped. Click Grade to check your code.").waitFor();
     await replaceLine(bench, "indexOf", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     await page.close();
   });
 
@@ -218,7 +219,7 @@ describe("the workbench on a lesson's page", () => {
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
     const result = page.getByRole("tabpanel", { name: "Result" });
-    await result.locator(".row.bad").waitFor();
+    await result.locator(".row.bad").waitFor(longWait);
     await bench.locator(".cm-running").waitFor();
     const run = (await result.boundingBox())!;
     const code = (await bench.locator(".editor").boundingBox())!;
@@ -234,7 +235,7 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("Your score").waitFor();
+    await summary.getByText("Your score").waitFor(longWait);
     const lose = bench.getByRole("button", { name: /^lose / }).first();
     await bench.getByRole("group", { name: "Use the arrow keys" }).press("Home");
     expect(await lose.count()).toBe(0);

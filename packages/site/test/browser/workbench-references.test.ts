@@ -11,7 +11,7 @@ import { readSources } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { gradedInBrowser, gradingPage } from "./graded-in-browser.ts";
 import { gradedInNode, withoutTimes } from "./graded-in-node.ts";
 

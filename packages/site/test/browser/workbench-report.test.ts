@@ -7,7 +7,7 @@ import { createTempFolder } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { gradedInBrowser, gradingPage } from "./graded-in-browser.ts";
 import { gradedInNode, withoutTimes } from "./graded-in-node.ts";
 

@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
 import type { startInSandbox } from "../../src/workbench/grader/sandbox.ts";
+import { launch } from "./evidence.ts";
 
 const sandbox = fileURLToPath(new URL("../../src/workbench/grader/sandbox.ts", import.meta.url));
 

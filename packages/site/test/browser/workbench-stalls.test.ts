@@ -8,7 +8,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { root } from "@workbook/workbook";
 import type { Page, Route } from "playwright-core";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
+import { longWait } from "./waits.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
 const solution = readFileSync(join(root, "solutions", "00-warm-up", "src", "shop.ts"));
@@ -21,8 +22,9 @@ visitSite((given) => {
 });
 beforeEach(async () => {
   page = await visit.browser.newPage();
+  // Unlike an `afterEach`, this runs after a failure's screenshot.
+  return () => page.close();
 });
-afterEach(() => page.close());
 
 async function openSolution(): Promise<void> {
   await page.goto(visit.site.at("/exercises/00-warm-up/"));
@@ -38,7 +40,7 @@ const clickGrade = () => page.locator("button.grade").click();
 const findSummary = (text: string | RegExp) => page.locator(".summary", { hasText: text });
 
 async function readOutcome() {
-  const summary = await findSummary(/points|no new score/).textContent();
+  const summary = await findSummary(/points|no new score/).textContent(longWait);
   const problem = (await page.locator(".broken[role=alert]").allTextContents()).join();
   const isStored = await page.evaluate(() => Object.keys(localStorage).some((key) => key.endsWith(":grade")));
   return { summary, problem, isStored };

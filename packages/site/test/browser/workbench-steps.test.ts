@@ -8,6 +8,7 @@ import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
 import { openedWorkbench, openFileMenu, openLesson, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -43,7 +44,7 @@ describe("a step that passes", () => {
     const outcome = page.getByRole("tabpanel", { name: "Result" });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("Your score: 30 of 100 points.").waitFor();
+    await summary.getByText("Your score: 30 of 100 points.").waitFor(longWait);
     await expect.poll(() => countViolated(page)).toBe(1);
     await expectRoomForCode(page);
     await bench.getByRole("button", { name: "Hint", exact: true }).click();
@@ -56,7 +57,7 @@ describe("a step that passes", () => {
     await replaceLine(bench, "clear()", answer);
     await page.keyboard.press("Control+Enter");
     for (const colorScheme of ["light", "dark"] as const) {
-      await summary.getByText("All requirements pass").waitFor();
+      await summary.getByText("All requirements pass").waitFor(longWait);
       await outcome.getByRole("button", { name: "Replay the run" }).click();
       await outcome.getByText(/Replayed on your code: the schedule that broke your earlier.* holds/).waitFor();
       await outcome.getByRole("slider", { name: "Time" }).waitFor();
@@ -91,14 +92,14 @@ describe("a step that passes", () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", '      throw new Error("not yet");');
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("Your score").waitFor();
+    await summary.getByText("Your score").waitFor(longWait);
     await bench.locator(".row.bad").waitFor();
     const verdicts = bench.getByText("threw Error: not yet").filter({ visible: true });
     expect(await verdicts.count()).toBe(1);
     await keep(page, "thrown-error");
     await replaceLine(bench, "not yet", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     const outcome = page.getByRole("tabpanel", { name: "Result" });
     await outcome.getByRole("button", { name: "Replay the run" }).click();
     await outcome.getByText("the schedule that broke").waitFor();
@@ -111,7 +112,7 @@ describe("a step that passes", () => {
     const outcome = page.getByRole("tabpanel", { name: "Result" });
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     await outcome.getByRole("button", { name: "Replay the run" }).click();
     await outcome.getByText("Replayed on your code: the schedule that broke the lesson's").waitFor();
     await outcome.getByRole("button", { name: "Hide the replay" }).click();
@@ -167,7 +168,7 @@ describe("a reader who is stuck", () => {
     await keep(page, "checkpoint-taken");
 
     await bench.getByRole("button", { name: "Grade", exact: true }).click();
-    await summary.getByText("Your score: 25 of 100 points.").waitFor();
+    await summary.getByText("Your score: 25 of 100 points.").waitFor(longWait);
     const outcome = page.getByRole("tabpanel", { name: "Result" });
     await outcome.getByRole("heading", { name: "Step 1 passes" }).waitFor();
     await outcome.getByRole("heading", { name: "Commit only if everyone votes Yes" }).waitFor();
@@ -202,7 +203,7 @@ describe("a grade that fails", () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 1280, height: 720 });
     await replaceLine(bench, "todo(", "      this.ctx.sleep(1);");
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("Your score").waitFor();
+    await summary.getByText("Your score").waitFor(longWait);
     expect(await bench.locator(".slip").textContent()).toMatch(/shop\.ts:\d+: sleep\(\) returns a promise/);
     await bench.locator(".cm-running").waitFor();
     await keep(page, "slip");
@@ -257,7 +258,7 @@ describe("a grade that passes", () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", `${answer} console.log("shipping", id);`);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor(longWait);
     expect(await bench.locator(".outcome").textContent()).toContain("console.log prints nothing during a grade");
     await bench.getByRole("button", { name: "Replay the run" }).click();
     await bench.getByRole("slider", { name: "Time" }).press("Home");

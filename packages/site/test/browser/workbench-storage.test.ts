@@ -2,9 +2,9 @@
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type * as Drafts from "../../src/workbench/files/drafts.ts";
+import { launch } from "./evidence.ts";
 
 const source = fileURLToPath(new URL("../../src/workbench/files/drafts.ts", import.meta.url));
 const exercise = "00-warm-up";
@@ -20,8 +20,8 @@ afterAll(() => browser.close());
 beforeEach(async () => {
   context = await browser.newContext();
   await context.route("**/*", (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html>" }));
+  return () => context.close();
 });
-afterEach(() => context.close());
 
 /** Opens a page of a course that lies at this path of its host. */
 async function pageOf(course: string): Promise<Page> {

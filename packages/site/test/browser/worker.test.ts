@@ -4,7 +4,7 @@ import { simulate } from "@workbook/simulator";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import { launch } from "./evidence.ts";
 import { hasty, hastyOptions, hastySampling } from "./hasty.ts";
 
 let browser: Browser;

@@ -11,7 +11,7 @@ import { print, showProgress } from "../cli/terminal.ts";
 import { checkTables, writeTables } from "../lessons/adversary-tables.ts";
 import { checkHunts, writeHunts } from "../lessons/hunts.ts";
 import { checkLessons, writeLessons } from "../lessons/lessons.ts";
-import { readCachedStage, runFirstStages, runStage } from "../test/self-test.ts";
+import { readCachedRecords, runFirstStages, runStage } from "../test/self-test.ts";
 import { checkPoints, exerciseRules } from "./exercise-rules.ts";
 import { buildPageScript, packageRules, pageScript } from "./package-rules.ts";
 import { checkRule, Project } from "./rule.ts";
@@ -97,8 +97,7 @@ async function write(exercises: Exercises): Promise<void> {
   const script = buildPageScript(root);
   const isStale = readFileSync(join(root, pageScript), "utf8") !== script;
   if (isStale) writeFileSync(join(root, pageScript), script);
-  const grade = async (ids: readonly string[]) =>
-    ids.flatMap((id) => readCachedStage(root, id, "prove").cached?.records ?? []);
+  const grade = async (ids: readonly string[]) => ids.flatMap((id) => readCachedRecords(root, id));
   const results = [
     ...(isStale ? [toResult(`${pageScript} written`, [])] : []),
     ...(await writeLessons(root, { exercises, grade, onProgress })),

@@ -6,7 +6,7 @@ import { firstOf } from "@workbook/harness/internal";
 import { inWords, isFit } from "@workbook/launcher";
 import { buildSync } from "esbuild";
 import { readWorkspaces, type Workspace } from "../tasks/workspaces.ts";
-import { hasUnitTests } from "../test/projects.ts";
+import { hasUnitTests } from "../test/suites.ts";
 import type { Finding, Project, Rule } from "./rule.ts";
 
 const page = "docs/DEPENDENCIES.md";

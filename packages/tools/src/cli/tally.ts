@@ -10,6 +10,8 @@ export interface ResultGroup {
   readonly skipped?: readonly string[];
   /** The wall time of each test file, or of each stage of a self-test. */
   readonly timings?: readonly Timing[];
+  /** The test files or exercises that have failed, as arguments for `npm test`. */
+  readonly rerunArgs?: readonly string[];
 }
 
 export interface Timing {
@@ -23,6 +25,8 @@ export function toResult(name: string, problems: readonly string[]): CheckResult
 }
 
 export class Tally {
+  /** What has failed so far, as arguments for `npm test`. */
+  readonly rerunArgs = new Set<string>();
   private passed = 0;
   private failed = 0;
   private skipped = 0;
@@ -43,7 +47,8 @@ export class Tally {
   }
 
   /** Prints one line for the group. Only failures and skipped tests are listed below it. */
-  addGroup({ name, results, skipped = [], timings = [] }: ResultGroup): void {
+  addGroup({ name, results, skipped = [], timings = [], rerunArgs = [] }: ResultGroup): void {
+    for (const arg of rerunArgs) this.rerunArgs.add(arg);
     this.timings.push(...timings);
     const failures = results.filter(({ ok }) => !ok);
     const passed = results.length - failures.length;

@@ -12,13 +12,16 @@ export type RootTask = "build" | "lint" | "typecheck";
 const buildOptions = ["base", "dev", "instructor", "repository", "serve", "url"];
 
 export function canUseTurbo(root: string, task: RootTask, args: readonly string[], env: NodeJS.ProcessEnv): boolean {
-  // turbo asks Git for a task's inputs, and a learner's edition may lie in a folder that another repository ignores.
-  const isFullClone = existsSync(join(root, ".git")) && existsSync(join(root, "solutions"));
-  if (!isFullClone || args.length > 0) return false;
+  if (!isFullClone(root) || args.length > 0) return false;
 
   if (task === "build") return !buildOptions.some((name) => env[`npm_config_${name}`]);
   if (task === "typecheck") return !lacksTypecheckScript(root);
   return true;
+}
+
+/** turbo asks Git for a task's inputs, and a learner's edition may lie in a folder that another repository ignores. */
+export function isFullClone(root: string): boolean {
+  return existsSync(join(root, ".git")) && existsSync(join(root, "solutions"));
 }
 
 /** turbo would silently skip such a workspace. A solution that an instructor created with version 0.1.0 is one. */

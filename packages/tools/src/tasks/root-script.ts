@@ -36,8 +36,9 @@ async function syncStarters(): Promise<void> {
 }
 
 function prepareBuild(): void {
-  // turbo restores a cached site on top of whatever is there.
-  rmSync(join(root, "docs/.vitepress/dist"), { recursive: true, force: true });
+  // turbo restores a cached output on top of whatever is there.
+  for (const output of ["docs/api", "docs/.vitepress/dist"])
+    rmSync(join(root, output), { recursive: true, force: true });
 
   // The site shows the commit and the origin. In a linked worktree, turbo can't hash the files in which Git keeps them.
   const git = (...args: string[]) => spawnSync("git", args, { cwd: root, encoding: "utf8" }).stdout;

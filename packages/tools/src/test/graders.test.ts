@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { exerciseIds, findRoot, type RequirementRecord, readExercise } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
-import { itemAt } from "@workbook/harness/internal";
 import { describe, expect, inject, it, type TestContext } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
 import { checkTables } from "../lessons/adversary-tables.ts";
@@ -19,17 +18,20 @@ import { listCompatUses } from "./compat-use.ts";
 import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
 import { runStage, type Stage } from "./self-test.ts";
-import { surveyScreens } from "./watch-screens.ts";
+import { checkSmallBudget } from "./small-budget.ts";
+import { runCached } from "./stage-cache.ts";
+import { drawScreens, largeWindow, smallWindow, surveyScreens } from "./watch-screens.ts";
 
 const root = findRoot(import.meta.dirname);
 const hasSolutions = existsSync(join(root, "solutions"));
 const exercises = inject("selectedExercises");
+const isWholeCourse = hasSolutions && !exercises;
 const records: RequirementRecord[] = [];
 /** The exercises whose checkpoints are cheap enough to test on every push (`.ci/run`, "the gate"). */
 const checkpointsInGate = ["00-warm-up", "01-two-phase-commit"];
 
 // Fills turbo's cache beside the self-tests, so that the lessons don't have to wait for it.
-const measurements = hasSolutions && !exercises ? listShownMeasurements(root) : [];
+const measurements = isWholeCourse ? listShownMeasurements(root) : [];
 if (measurements.length > 0)
   describe.concurrent("measurements", () => {
     it("the programs whose output lessons show run", async (test) => {
@@ -52,14 +54,45 @@ for (const id of exercises ?? exerciseIds(root))
     it("variants in full", { ...inOrder, tags: "release" }, testStage("prove-variants"));
     if (countCheckpoints(root, id) > 0) {
       const options = { ...inOrder, tags: checkpointsInGate.includes(id) ? [] : ["release"] };
-      it("each checkpoint moves a learner forward by one step", options, async (test) =>
-        expectAllOk(test, await checkCheckpoints(root, id)),
-      );
+      it("each checkpoint moves a learner forward by one step", options, async (test) => {
+        const run = async () => ({ results: await checkCheckpoints(root, id) });
+        expectAllOk(test, (await runCached(root, id, "prove-checkpoints", run)).results);
+      });
     }
+
+    if (!isWholeCourse) return;
+    it("the mutants' reports can be drawn", inOrder, async (test) =>
+      expectAllOk(test, (await drawReports(id)).results),
+    );
+    it("a tenth of the budget", { ...inOrder, tags: "release" }, async (test) =>
+      expectAllOk(test, (await gradeOnSmallBudget(id)).results),
+    );
   });
 
+function gradeOnSmallBudget(id: string) {
+  return runCached(root, id, "prove-budget", () => checkSmallBudget(root, id));
+}
+
+if (isWholeCourse)
+  describe("a tenth of the budget", { tags: "release" }, () => {
+    it("is too little to prove some reference", async () => {
+      const grades = await Promise.all(exerciseIds(root).map(gradeOnSmallBudget));
+      expect(grades.some(({ hasRunOut }) => hasRunOut)).toBe(true);
+    });
+  });
+
+/** This only measures. The limits below apply to the whole course. */
+function drawReports(id: string) {
+  return runCached(root, id, "prove-reports", async () => {
+    const { records } = await runStage(root, id, "prove");
+    return { results: [], screens: drawScreens(root, records), reports: await surveyReports(root, records) };
+  });
+}
+
+const drawAllReports = () => Promise.all(exerciseIds(root).map(drawReports));
+
 // A single exercise has too few mutants for a percentage.
-if (hasSolutions && !exercises)
+if (isWholeCourse)
   describe("reports", () => {
     it("of the course's own exercises need no compat file", () => {
       const ownIds = exerciseIds(root).filter((id) => readExercise(root, id).strict);
@@ -70,12 +103,9 @@ if (hasSolutions && !exercises)
     });
 
     it("in a watch of 100×35 have every marked event on screen for at least 95% of the mutants, and fit at 80×24 too", async (test) => {
-      const surveys = surveyScreens(root, records, [
-        { columns: 100, rows: 35 },
-        { columns: 80, rows: 24 },
-      ]);
-      const large = itemAt(surveys, 0);
-      const small = itemAt(surveys, 1);
+      const screens = (await drawAllReports()).flatMap(({ screens }) => screens);
+      const large = surveyScreens(screens, largeWindow);
+      const small = surveyScreens(screens, smallWindow);
       await test.annotate(`marked events on screen: ${large.summary}; ${small.summary}`);
 
       expect(large.share, `the exceptions: ${large.exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.95);
@@ -83,7 +113,7 @@ if (hasSolutions && !exercises)
     });
 
     it("show the decisive step for at least 97% of the mutants, and blame another node for at most 1%", async () => {
-      const reports = await surveyReports(root, records);
+      const reports = (await drawAllReports()).flatMap(({ reports }) => reports);
       const exceptions = reports.filter(({ showsDecisiveStep }) => !showsDecisiveStep).map(({ name }) => name);
       const share = 1 - exceptions.length / reports.length;
       expect(share, `the exceptions among ${reports.length}: ${exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.97);

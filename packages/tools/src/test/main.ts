@@ -1,35 +1,27 @@
 /**
- * `npm test`: translates its arguments into Vitest projects and a tag filter. It tests the workbook itself, whatever is
- * in `src/`; given an exercise number without `--full`, it runs that exercise's requirements against the learner's code
- * instead.
+ * `npm test`: tests the workbook itself, whatever is in `src/`. Given an exercise number without `--full`, it runs that
+ * exercise's requirements against the learner's code instead.
  */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findExercises } from "@workbook/grading";
-import { hasChromium, noChromium } from "@workbook/site/testing/chromium";
 import { root } from "@workbook/workbook";
 import { Command, Option } from "commander";
 import { runCommand } from "../cli/run-command.ts";
-import { Tally, toResult } from "../cli/tally.ts";
+import { type ResultGroup, Tally } from "../cli/tally.ts";
 import { print } from "../cli/terminal.ts";
-import {
-  browserProjects,
-  gradersProject,
-  maxJobs,
-  quickProject,
-  releaseProjects,
-  smokeProject,
-  unitTestProjects,
-} from "./projects.ts";
+import { isFullClone } from "../tasks/can-use-turbo.ts";
+import { gradersFile, gradersProject, maxJobs, quickProject, selectProjects, smokeProject } from "./projects.ts";
 import { runVitest, type VitestRun } from "./run-vitest.ts";
+import { listSuites, type Part, toTagFilter } from "./suites.ts";
 import createTemporaryFolder from "./temporary-folder.ts";
 
 interface Options {
   readonly full?: boolean;
-  /** CI splits a full run in two: `gate` runs on every push, and `release` has the slowest tests. */
-  readonly part?: "gate" | "release";
+  readonly part?: Part;
+  readonly continue?: boolean;
 }
 
 const ownCodeHint = "To test your own code, name the exercise: npm test -- 01";
@@ -41,7 +33,10 @@ await runCommand(
       `Test the workbook itself: the fast unit tests, every reference and starter against the visible requirements, and a few known bugs
 per exercise. ${ownCodeHint}`,
     )
-    .argument("[NN...]", "run these exercises' requirements against your src/; with --full, test only their graders")
+    .argument(
+      "[NN...]",
+      "run these exercises' requirements against your src/; with --full, test only their graders, or these test files",
+    )
     .option("--full", "run every test: slow ones, browser tests, all known bugs and alternative solutions, and lessons")
     .addOption(
       new Option(
@@ -51,24 +46,62 @@ per exercise. ${ownCodeHint}`,
         .choices(["gate", "release"])
         .implies({ full: true }),
     )
+    .option("--continue", "with --full: don't stop at the first failure")
     .action(test),
   { usesWork: false },
 );
 
-async function test(names: string[], { full, part }: Options): Promise<void> {
-  const exercises = names.length === 0 ? undefined : findExercises(root, names);
-  if (exercises && !full) return testLearnersCode(exercises);
+async function test(names: string[], options: Options): Promise<void> {
+  const { full, part } = options;
+  if (names.length > 0 && !full) return testLearnersCode(findExercises(root, names));
+
   print(`Testing the workbook itself, not your code in src/. ${ownCodeHint}\n`);
   process.once("exit", createTemporaryFolder());
   if (full) shareCompiledCode();
 
-  // Two runs side by side: within one, Vitest would leave all other processors idle during the serial browser tests.
-  const runs = full ? planFullRuns(exercises, part) : planQuickRuns();
-  await Promise.all(runs.map((run) => runVitest(root, run, (group) => tally.addGroup(group))));
+  if (!full) await runSideBySide(planQuickRuns());
+  else if (names.length > 0) await runSideBySide(planSelection(names, part));
+  else if (isFullClone(root)) await runWithCache(options);
+  else await runSideBySide(planSelection(listTestFiles(part), part));
+
   print();
-  if (full) tally.printSlowest(20);
+  if (full && tally.rerunArgs.size === 0) tally.printSlowest(20);
   tally.close();
   print(`That tested the workbook itself, not your code in src/. ${ownCodeHint}`);
+  if (process.exitCode) printRerunCommand(options);
+}
+
+async function runSideBySide(runs: readonly VitestRun[]): Promise<void> {
+  await Promise.all(runs.map((run) => runVitest(root, run, (group) => tally.addGroup(group))));
+}
+
+async function runWithCache({ part, continue: continues }: Options): Promise<void> {
+  const bail = new AbortController();
+  const onGroup = (group: ResultGroup) => {
+    if (bail.signal.aborted) return;
+    tally.addGroup(group);
+    if (!continues && group.results.some(({ ok }) => !ok)) bail.abort();
+  };
+
+  const { runFull } = await import("./full-run.ts");
+  await runFull(root, part, { bails: !continues, signal: bail.signal, onGroup });
+  if (bail.signal.aborted)
+    print("\nStopped at the first failure. The next run skips the suites that passed, and --continue doesn't stop.");
+}
+
+/** If no test file or exercise is to blame, the command repeats the run, in which turbo skips what has passed. */
+function printRerunCommand({ full, part }: Options): void {
+  const files = listTestFiles();
+  const failed = [...tally.rerunArgs].filter((arg) => !isTestFile(arg) || files.includes(arg));
+  if (!full && failed.length === 0) return;
+
+  const scope = full && !part ? "--full" : `--part ${part ?? "gate"}`;
+  const args = [scope, ...failed].join(" ");
+  print(`To rerun only what failed: npm test -- ${args}`);
+
+  // The scripts in `.ci` repeat this at their end, with their version of Node.js.
+  const { WORKBOOK_RERUN_FILE: file } = process.env;
+  if (file) writeFileSync(file, args);
 }
 
 /**
@@ -90,25 +123,32 @@ function planQuickRuns(): VitestRun[] {
   return [quickProject(root), smokeProject(root)].map((project) => ({ projects: [project], tag: "!thorough" }));
 }
 
-function planFullRuns(exercises: readonly string[] | undefined, part: Options["part"]): VitestRun[] {
-  const tag = part && (part === "release" ? "release" : "!release");
-  if (exercises) return [{ projects: [gradersProject(root, exercises)], tag }];
+/** Test files, and the graders of exercises. */
+function planSelection(names: readonly string[], part: Part | undefined): VitestRun[] {
+  const files = names.filter(isTestFile);
+  const knownFiles = listTestFiles();
+  const unknownFile = files.find((file) => !knownFiles.includes(file));
+  if (unknownFile)
+    throw new Error(`${unknownFile} is no test file of a package; write its path from the course's folder`);
 
-  // The browser tests run one at a time and take longest, so on a push the graders leave a processor free for them.
-  const graderJobs = part === "gate" ? Math.max(1, maxJobs - 1) : maxJobs;
-  const graders = { projects: [gradersProject(root, undefined, graderJobs)], tag };
+  const exerciseNames = names.filter((name) => !isTestFile(name));
+  const graders = [];
+  if (files.includes(gradersFile)) graders.push(gradersProject(root));
+  else if (exerciseNames.length > 0) graders.push(gradersProject(root, findExercises(root, exerciseNames)));
 
-  const browser = browserProjects(root);
-  if (browser.length > 0 && !hasChromium()) {
-    const name = "in a browser";
-    const results = [toResult("the browser tests run", [noChromium])];
-    tally.addGroup(
-      process.env["CI"] ? { name, results } : { name, results: [], skipped: [`all of them: ${noChromium}`] },
-    );
-  }
+  const packages = selectProjects(
+    root,
+    files.filter((file) => file !== gradersFile),
+  );
+  return [graders, packages]
+    .filter((projects) => projects.length > 0)
+    .map((projects) => ({ projects, tag: toTagFilter(part), workers: maxJobs }));
+}
 
-  const packages = part === "release" ? releaseProjects(root) : unitTestProjects(root);
-  const projects = [...packages, ...(hasChromium() ? browser : [])];
-  // Many of these tests wait for a database or a child process, so one more worker keeps the processors busy.
-  return projects.length === 0 ? [graders] : [graders, { projects, tag, workers: maxJobs + 1 }];
+function listTestFiles(part?: Part): string[] {
+  return [gradersFile, ...listSuites(root, part).flatMap(({ files }) => files)];
+}
+
+function isTestFile(name: string): boolean {
+  return name.endsWith(".test.ts");
 }

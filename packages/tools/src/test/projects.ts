@@ -1,15 +1,16 @@
 /** The workbook's own tests as Vitest projects: one for each package, `browser`, and the graders' self-tests. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join, posix, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isInside } from "@workbook/launcher/internal/files";
 import type { TestProjectInlineConfiguration as Project } from "vitest/config";
 import { readWorkspaces } from "../tasks/workspaces.ts";
+import { browserFolder, hasUnitTests, readTestFiles, scopeTags } from "./suites.ts";
 
-export const browserFolder = "packages/site/test/browser";
 /** The self-tests are in `src`, because a learner's edition has no `test` folders. */
 const selfTestFolder = "packages/tools/src/test";
+export const gradersFile = `${selfTestFolder}/graders.test.ts`;
 export const selfTestProjects = ["smoke", "graders"];
 
 /** More model checkers at a time would exhaust a laptop's memory. */
@@ -19,15 +20,11 @@ export const maxJobs = Math.min(4, availableParallelism());
 export const tags = [
   { name: "thorough", description: "slow: run by npm test -- --full" },
   { name: "release", description: "very slow: run by .ci/release" },
+  ...scopeTags,
 ];
 
 /** Long enough that only a hung test runs into it, even on a slow and busy machine. */
 const timeoutMs = 20 * 60_000;
-
-/** An exercise has requirements instead of unit tests. */
-export function hasUnitTests(root: string, folder: string): boolean {
-  return !folder.startsWith("exercises/") && existsSync(join(root, folder, "test"));
-}
 
 /**
  * The projects that a Vitest command line asks for, by `--project` or by a path below `packages`. So a bare
@@ -49,7 +46,7 @@ export function requestedProjects(root: string, argv = process.argv.slice(2)): P
   ];
 }
 
-export function unitTestProjects(root: string): Project[] {
+function unitTestProjects(root: string): Project[] {
   return findTestedFolders(root).map((folder) =>
     defineProject(root, basename(folder), folder, ["{test,examples}/**/*.test.ts"], ["test/browser/**"]),
   );
@@ -62,31 +59,36 @@ export function unitTestProjects(root: string): Project[] {
 export function quickProject(root: string): Project {
   const folders = findTestedFolders(root);
   const include = folders.map((folder) => `${folder}/test/**/*.test.ts`);
-  const slowFiles = folders.flatMap((folder) => findTests(root, folder, /^[ /*]*@module-tag thorough\b/m));
+  const slowFiles = folders
+    .flatMap((folder) => readTestFiles(root, folder))
+    .filter(({ moduleTags }) => moduleTags.includes("thorough"))
+    .map(({ path }) => path);
   return defineProject(root, "quick", ".", include, [`${browserFolder}/**`, ...slowFiles]);
 }
 
-/**
- * The packages that have tests with the tag `release`, each with only those files. `packed.test.ts` is left out,
- * because `npm run first-use` runs it.
- */
-export function releaseProjects(root: string): Project[] {
-  return findTestedFolders(root).flatMap((folder) => {
-    const files = findTests(root, folder, /@module-tag release\b|tags: "release"/)
-      .filter((file) => !file.startsWith(browserFolder) && basename(file) !== "packed.test.ts")
-      .map((file) => posix.relative(folder, file));
+/** The projects that run just these test files of packages, given by their paths from the root. */
+export function selectProjects(root: string, files: readonly string[]): Project[] {
+  const select = (folder: string, paths: readonly string[]) =>
+    paths.filter((path) => path.startsWith(`${folder}/`)).map((path) => posix.relative(folder, path));
+  const unitTests = files.filter((file) => !file.startsWith(browserFolder));
 
-    return files.length === 0 ? [] : defineProject(root, basename(folder), folder, files);
-  });
+  const projects = [
+    ...findTestedFolders(root).map((folder) =>
+      defineProject(root, basename(folder), folder, select(folder, unitTests)),
+    ),
+    ...browserProjects(root, select(browserFolder, files)),
+  ];
+  return projects.filter(({ test }) => test?.include?.length);
 }
 
-/** Empty in a learner's edition. The files share one built site, so they run one at a time. */
-export function browserProjects(root: string): Project[] {
+/** Empty in a learner's edition. The files share one built site and the dashboard's port, so they run one at a time. */
+function browserProjects(root: string, include = ["**/*.test.ts"]): Project[] {
   if (!existsSync(join(root, browserFolder))) return [];
-  const { test } = defineProject(root, "browser", browserFolder, ["**/*.test.ts"]);
-  const expect = { poll: { timeout: timeoutMs / 2 } };
-  // They come first, so that the run doesn't end with one busy processor.
-  return [{ test: { ...test, expect, fileParallelism: false, sequence: { groupOrder: 1 } } }];
+
+  const { test } = defineProject(root, "browser", browserFolder, include);
+  const setupFiles = [...test.setupFiles, join(root, browserFolder, "setup.ts")];
+  const expect = { poll: { timeout: 60_000 } };
+  return [{ test: { ...test, setupFiles, expect, fileParallelism: false, sequence: { groupOrder: 3 } } }];
 }
 
 export function smokeProject(root: string) {
@@ -94,21 +96,13 @@ export function smokeProject(root: string) {
 }
 
 /** One of these tests grades dozens of implementations, so it gets a longer timeout. */
-export function gradersProject(root: string, selectedExercises?: readonly string[], maxConcurrency = maxJobs) {
+export function gradersProject(root: string, selectedExercises?: readonly string[]) {
   const { test } = defineProject(root, "graders", selfTestFolder, ["graders.test.ts"]);
-  return { test: { ...test, testTimeout: 3 * timeoutMs, maxConcurrency, provide: { selectedExercises } } };
+  return { test: { ...test, testTimeout: 3 * timeoutMs, maxConcurrency: maxJobs, provide: { selectedExercises } } };
 }
 
 function findTestedFolders(root: string): string[] {
   return readWorkspaces(root).flatMap(({ folder }) => (hasUnitTests(root, folder) ? folder : []));
-}
-
-/** A package's test files whose text matches, by their paths from the root. */
-function findTests(root: string, folder: string, pattern: RegExp): string[] {
-  return readdirSync(join(root, folder, "test"), { recursive: true, encoding: "utf8" })
-    .map((file) => `${folder}/test/${file.split(sep).join("/")}`)
-    .filter((file) => file.endsWith(".test.ts"))
-    .filter((file) => pattern.test(readFileSync(join(root, file), "utf8")));
 }
 
 function defineProject(root: string, name: string, folder: string, include: string[], exclude: string[] = []) {
@@ -122,7 +116,7 @@ function defineProject(root: string, name: string, folder: string, include: stri
       hookTimeout: timeoutMs,
       // Files that share a process load their modules once, which halves the time.
       isolate: false,
-      setupFiles: fileURLToPath(new URL("unshare-mocks.ts", import.meta.url)),
+      setupFiles: ["unshare-mocks.ts", "record-reads.ts"].map((file) => fileURLToPath(new URL(file, import.meta.url))),
       tags,
       sequence: { groupOrder: 2 },
       env: {

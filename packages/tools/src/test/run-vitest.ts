@@ -11,12 +11,14 @@ import {
   type SerializedError,
   type TestCase,
   type TestModule,
+  type TestRunEndReason,
   type TestSpecification,
   type TestSuite,
 } from "vitest/node";
 import type { ResultGroup, Timing } from "../cli/tally.ts";
 import { showProgress } from "../cli/terminal.ts";
-import { browserFolder, selfTestProjects } from "./projects.ts";
+import { selfTestProjects } from "./projects.ts";
+import { browserFolder } from "./suites.ts";
 
 export interface VitestRun {
   readonly projects: TestProjectInlineConfiguration[];
@@ -24,6 +26,10 @@ export interface VitestRun {
   readonly tag?: string | undefined;
   /** The number of test files that run at the same time. */
   readonly workers?: number;
+  /** True to stop at the first test that fails. */
+  readonly bails?: boolean;
+  readonly signal?: AbortSignal;
+  readonly onFileEnd?: (module: TestModule) => void;
 }
 
 /** A package's unfinished files, and the results of the others. */
@@ -32,28 +38,47 @@ interface RunningGroup {
   readonly results: CheckResult[];
   readonly skipped: string[];
   readonly timings: Timing[];
+  readonly rerunArgs: string[];
 }
 
 type OnGroup = (group: ResultGroup) => void;
 
+/** Every suite loads the model checker, and none mocks it. A Node.js that strips types loads it faster than Vite. */
+const nativeModules = Reflect.get(process.features, "typescript")
+  ? [/\/packages\/(diagram|explorer|harness|properties|simulator|token)\/src\//]
+  : [];
+
 /** Discards what the tests print. `npx vitest run --project NAME` shows it. */
-export async function runVitest(
-  root: string,
-  { projects, tag, workers = 1 }: VitestRun,
-  onGroup: OnGroup,
-): Promise<void> {
+export async function runVitest(root: string, run: VitestRun, onGroup: OnGroup): Promise<void> {
+  const { tag, workers = 1, bails, signal, onFileEnd } = run;
+  const projects = run.projects.map(({ test }) => ({
+    test: { ...test, server: { deps: { external: nativeModules } } },
+  }));
+  const options = { root, projects, maxWorkers: workers, tagsFilter: tag ? [tag] : [], bail: bails ? 1 : 0 };
+
   const discard = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const options = { root, projects, maxWorkers: workers, tagsFilter: tag ? [tag] : [], watch: false };
-  const reporters = [new GroupReporter(root, tag, onGroup)];
+  const reporters: Reporter[] = [
+    { onTestModuleEnd: (module) => onFileEnd?.(module) },
+    new GroupReporter(root, tag, onGroup),
+  ];
   const vitest = await createVitest(
     "test",
-    { ...options, reporters, config: false },
+    // Outside CI, Vitest would write to snapshot files.
+    { ...options, reporters, config: false, watch: false, update: "none" },
     {},
     { stdout: discard, stderr: discard },
   );
   // With a lowercase drive letter, the workers would load Vitest twice (vitest-dev/vitest#10692).
   Object.assign(vitest, { distPath: realpathSync.native(vitest.distPath) });
-  await vitest.start().finally(() => vitest.close());
+
+  const cancel = () => void vitest.cancelCurrentRun("test-failure");
+  signal?.addEventListener("abort", cancel);
+  try {
+    if (!signal?.aborted) await vitest.start();
+  } finally {
+    signal?.removeEventListener("abort", cancel);
+    await vitest.close();
+  }
 }
 
 class GroupReporter implements Reporter {
@@ -71,7 +96,13 @@ class GroupReporter implements Reporter {
   onTestRunStart(specifications: readonly TestSpecification[]): void {
     for (const { moduleId } of specifications) {
       const { name, file } = this.locate(moduleId);
-      const group = this.running.get(name) ?? { files: new Set(), results: [], skipped: [], timings: [] };
+      const group = this.running.get(name) ?? {
+        files: new Set(),
+        results: [],
+        skipped: [],
+        timings: [],
+        rerunArgs: [],
+      };
       this.running.set(name, group);
       group.files.add(file);
     }
@@ -82,18 +113,20 @@ class GroupReporter implements Reporter {
   }
 
   /** In the self-tests, a group is a suite instead of a package. */
-  onTestSuiteResult({ name, project, children }: TestSuite): void {
+  onTestSuiteResult({ name, project, children, module }: TestSuite): void {
     if (!selfTestProjects.includes(project.name)) return;
 
     const tests = [...children.allTests()];
     const results = tests.flatMap((test) => toResults(test.fullName, test));
     const timings = tests.map((test) => ({ name: test.fullName, seconds: (test.diagnostic()?.duration ?? 0) / 1000 }));
-    this.onGroup({ name, results, timings });
+    const rerunArg = /^exercises\/(\d.*)/.exec(name)?.[1] ?? this.locate(module.moduleId).file;
+    this.onGroup({ name, results, timings, rerunArgs: results.every(({ ok }) => ok) ? [] : [rerunArg] });
   }
 
   onTestModuleEnd(module: TestModule): void {
     const { name, file } = this.locate(module.moduleId);
     const group = this.running.get(name)!;
+    const earlierCount = group.results.length;
     // These errors come from loading the file, and from hooks.
     for (const suite of [module, ...module.children.allSuites()])
       if (suite.errors().length > 0) group.results.push(toFailure(file, suite.errors()));
@@ -102,24 +135,26 @@ class GroupReporter implements Reporter {
     const { collectDuration, duration } = module.diagnostic();
     if (!isSelfTest) group.timings.push({ name: file, seconds: (collectDuration + duration) / 1000 });
     for (const test of isSelfTest ? [] : module.children.allTests()) {
+      // Vitest also skips the tests that it doesn't get to after a failure.
+      const hasFailed = group.results.some(({ ok }) => !ok);
       group.results.push(...toResults(`${file} > ${test.fullName}`, test));
-      if (this.isSkipped(test)) group.skipped.push(`${file} > ${findOutermostSkipped(test)}`);
+      if (!hasFailed && this.isSkipped(test)) group.skipped.push(`${file} > ${findOutermostSkipped(test)}`);
     }
 
-    group.files.delete(file);
+    if (group.results.slice(earlierCount).some(({ ok }) => !ok)) group.rerunArgs.push(file);
+
+    const isFinished = [...module.children.allTests("pending")].length === 0;
+    if (isFinished) group.files.delete(file);
     if (group.files.size > 0) return;
     this.running.delete(name);
     this.onGroup({ name, ...group });
   }
 
-  onTestRunEnd(_modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    for (const [name, { files, results, skipped }] of this.running) {
-      const unfinishedFiles = [...files].map((file) => ({
-        name: file,
-        ok: false,
-        detail: "The test file didn't finish.",
-      }));
-      this.onGroup({ name, results: [...results, ...unfinishedFiles], skipped });
+  onTestRunEnd(_modules: readonly TestModule[], unhandled: readonly SerializedError[], reason: TestRunEndReason): void {
+    for (const [name, { files, results, skipped, rerunArgs }] of this.running) {
+      const lostFiles = reason === "interrupted" ? [] : [...files];
+      const failures = lostFiles.map((file) => ({ name: file, ok: false, detail: "The test file didn't finish." }));
+      this.onGroup({ name, results: [...results, ...failures], skipped, rerunArgs: [...rerunArgs, ...lostFiles] });
     }
     if (unhandled.length > 0) this.onGroup({ name: "outside any test", results: [toFailure("an error", unhandled)] });
   }
@@ -140,7 +175,7 @@ class GroupReporter implements Reporter {
 function toResults(name: string, test: TestCase): readonly CheckResult[] {
   const { state, errors = [] } = test.result();
   const { results } = test.meta();
-  if (state === "skipped") return [];
+  if (state === "skipped" || state === "pending") return [];
   if (state === "passed") return results ?? [{ name, ok: true }];
   return results?.some(({ ok }) => !ok) ? results : [toFailure(name, errors)];
 }

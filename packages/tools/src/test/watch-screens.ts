@@ -22,25 +22,33 @@ export interface ScreenSurvey {
   readonly defects: readonly string[];
 }
 
-/** Returns a survey for each size of the window. */
-export function surveyScreens(
-  root: string,
-  records: readonly RequirementRecord[],
-  sizes: readonly Size[],
-): ScreenSurvey[] {
-  const failures = records.filter(({ target, run }) => target.startsWith("mutant:") && run);
-  const readings = failures.map((record) => readScreens(root, record, sizes));
+/** What one mutant's screen shows in a window of some size. */
+export interface Screen extends Size {
+  readonly name: string;
+  readonly hasMarkedEvents: boolean;
+  readonly defects: readonly string[];
+}
 
-  return sizes.map(({ columns, rows }, index) => {
-    const screens = readings.map((bySize) => bySize[index]!);
-    const exceptions = screens.filter(({ hasMarkedEvents }) => !hasMarkedEvents).map(({ name }) => name);
-    const defects = screens.flatMap(({ name, defects }) =>
-      defects.map((defect) => `${name} at ${columns}×${rows}: ${defect}`),
-    );
-    const wholeCount = screens.length - exceptions.length;
-    const summary = `${wholeCount} of ${screens.length} at ${columns}×${rows}`;
-    return { share: wholeCount / screens.length, summary, exceptions, defects };
-  });
+export const largeWindow: Size = { columns: 100, rows: 35 };
+export const smallWindow: Size = { columns: 80, rows: 24 };
+
+/** Draws the mutants among these records in both windows. */
+export function drawScreens(root: string, records: readonly RequirementRecord[]): Screen[] {
+  const failures = records.filter(({ target, run }) => target.startsWith("mutant:") && run);
+  return failures.flatMap((record) => readScreens(root, record, [largeWindow, smallWindow]));
+}
+
+/** Sums up the screens of one size. */
+export function surveyScreens(allScreens: readonly Screen[], { columns, rows }: Size): ScreenSurvey {
+  const screens = allScreens.filter((screen) => screen.columns === columns && screen.rows === rows);
+  const exceptions = screens.filter(({ hasMarkedEvents }) => !hasMarkedEvents).map(({ name }) => name);
+  const defects = screens.flatMap(({ name, defects }) =>
+    defects.map((defect) => `${name} at ${columns}×${rows}: ${defect}`),
+  );
+
+  const wholeCount = screens.length - exceptions.length;
+  const summary = `${wholeCount} of ${screens.length} at ${columns}×${rows}`;
+  return { share: wholeCount / screens.length, summary, exceptions, defects };
 }
 
 function readScreens(root: string, record: RequirementRecord, sizes: readonly Size[]) {
@@ -55,7 +63,7 @@ function readScreens(root: string, record: RequirementRecord, sizes: readonly Si
     const text = stripVTControlCharacters(screen.draw(room));
     const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number));
     const hasMarkedEvents = screen.run!.listMarkedEvents().every((number) => shownEvents.includes(number));
-    return { name, hasMarkedEvents, defects: findDefects(text, feedback.failure, room) };
+    return { name, columns, rows, hasMarkedEvents, defects: findDefects(text, feedback.failure, room) };
   });
 }
 

@@ -2,6 +2,7 @@
  * The command `npm run bench`: ended in the middle of a long search, and for a whole class.
  *
  * @module-tag thorough
+ * @module-tag classes
  */
 
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";

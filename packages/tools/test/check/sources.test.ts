@@ -1,4 +1,7 @@
-/** @module-tag thorough */
+/**
+ * @module-tag thorough
+ * @module-tag classes
+ */
 
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";

@@ -3,6 +3,7 @@
  * explorer's.
  *
  * @module-tag thorough
+ * @module-tag course
  */
 import { explore } from "@workbook/explorer";
 import { type Always, none } from "@workbook/harness";

@@ -1,4 +1,8 @@
-/** Every name that a release has exported is still exported, so that programs which import it keep working. */
+/**
+ * Every name that a release has exported is still exported, so that programs which import it keep working.
+ *
+ * @module-tag classes
+ */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readExports } from "./exported-names.ts";

@@ -1,3 +1,4 @@
+/** @module-tag classes */
 import type { RequirementRecord } from "@workbook/grading";
 import { reviewOf } from "@workbook/tools/review";
 import { root } from "@workbook/workbook";

@@ -3,6 +3,7 @@
  *
  * @module-tag thorough
  * @module-tag release
+ * @module-tag classes
  */
 import { test, vi } from "vitest";
 import { checkTerms, platforms } from "./terms.ts";
