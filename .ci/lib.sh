@@ -7,6 +7,8 @@ export CHROMIUM=/usr/bin/chromium-headless-shell
 passed=0 failed=0
 scratch=$(mktemp -d)
 failures="$scratch/failures"
+# A failed `npm test` writes the arguments that rerun its failures here.
+export WORKBOOK_RERUN_FILE="$scratch/rerun"
 # Submissions run as nobody, who must reach the Node in there.
 chmod 755 "$scratch"
 trap 'rm -rf "$scratch"' EXIT
@@ -66,8 +68,13 @@ install_tools() {
     ldconfig -p | grep libatomic.so.1 && on_lts node --version && return 0
   # The tests start database servers of their own: Debian's is not to be made.
   mkdir -p /etc/postgresql-common/createcluster.d && echo "create_main_cluster = false" >/etc/postgresql-common/createcluster.d/workbook.conf
-  apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq chromium-headless-shell fonts-dejavu-core postgresql bubblewrap \
-    redis-server unzip curl xz-utils libatomic1 >/dev/null && on_lts node --version
+  apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends chromium-headless-shell \
+    fonts-dejavu-core fonts-liberation postgresql bubblewrap redis-server unzip curl xz-utils libatomic1 >/dev/null && on_lts node --version
+}
+
+# Prints the arguments with which `npm test` reruns its failures, or else the given ones.
+failed_tests() {
+  cat "$WORKBOOK_RERUN_FILE" 2>/dev/null || echo "$*"
 }
 
 # Makes a throwaway clone with this checkout's uncommitted changes, and without anybody's work in the exercises.
@@ -82,9 +89,10 @@ on_lts() {
   PATH="$scratch/lts/node_modules/.bin:$PATH" timeout --kill-after=30 4800 "$@"
 }
 
-# Repeats the failures, and ends with the line `N passed, N failed`.
+# Repeats the failures and the command in `rerun`, and ends with the line `N passed, N failed`.
 finish() {
   [ ! -f "$failures" ] || cat "$failures"
+  [ -z "${rerun:-}" ] || printf '\nTo rerun only what failed: %s\n' "$rerun"
   printf '\nDone after %s s.\n%s passed, %s failed\n' "$SECONDS" "$passed" "$failed"
   [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
 }

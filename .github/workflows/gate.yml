@@ -4,6 +4,9 @@ name: Gate
 on:
   push:
   pull_request:
+  # This run starts without the cache, in case a task reads a file that it doesn't hash.
+  schedule:
+    - cron: "17 2 * * 1"
 
 permissions:
   contents: read
@@ -22,7 +25,30 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - uses: actions/cache/restore@v5
+        if: ${{ github.event_name != 'schedule' }}
+        with:
+          path: |
+            .turbo/cache
+            .turbo/self-tests
+          key: gate-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: gate-
       - run: .ci/run
+      # Also after a failure, so that the next push resumes.
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() }}
+        with:
+          path: |
+            .turbo/cache
+            .turbo/self-tests
+          key: gate-${{ github.run_id }}-${{ github.run_attempt }}
+      - uses: actions/upload-artifact@v6
+        if: ${{ failure() }}
+        with:
+          name: failures
+          path: .turbo/failures
+          include-hidden-files: true
+          if-no-files-found: ignore
 
   learner:
     strategy:
