@@ -1,3 +1,4 @@
+/** @module-tag course */
 import { join } from "node:path";
 import type { Effect, Input, LiveRun } from "@workbook/harness";
 import { createTempFolder } from "@workbook/test-kit";
