@@ -9,10 +9,16 @@ import { posix } from "node:path";
 import { writeLearnerFolder } from "@workbook/course/internal/init/learner-files";
 import { type Files, listCourseFiles } from "@workbook/course/internal/update/files";
 import { createTempFolder } from "@workbook/test-kit";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { buildEditionFiles } from "../src/handout/write-edition.ts";
 import { root } from "../src/installation.ts";
 import { findDeadLinks, linksIn } from "./dead-links.ts";
+
+// Sealing the course takes many seconds, and has tests of its own.
+vi.mock(import("../src/handout/black-boxes.ts"), async (importOriginal) => ({
+  ...(await importOriginal()),
+  sealProtocols: async (_, ids = []) => Object.fromEntries(ids.map((id) => [`exercises/${id}/black-boxes.json`, "{}"])),
+}));
 
 const folder = createTempFolder("learner-");
 writeLearnerFolder(root, folder, "mine", { dependency: "0.1.0" });
