@@ -183,6 +183,7 @@ function listReruns(file: string): string[] {
 
 /** `spares` has parts of names: `#prove-` stands for the later stages of all exercises, and `$` for a name's end. */
 const edits = [
+  { file: "packages/site/README.md", reruns: ["workbook#test:repository"], spares: ["#browser:course", ":pages"] },
   {
     file: "docs/GLOSSARY.md",
     reruns: ["docs#build", "site#browser:pages", "course#test:repository", "postgres#test:course"],
