@@ -19,8 +19,6 @@ export async function openLesson(
   look?: Look,
 ): Promise<OpenWorkbench> {
   const watched = await watchedPage(browser, look);
-  // A second grader takes longer to warm up than this exercise takes to grade. Other tests' pages have several.
-  await watched.page.addInitScript(() => Object.defineProperty(navigator, "hardwareConcurrency", { value: 1 }));
   await watched.page.goto(site.at(lesson));
   return { ...watched, ...(await openWorkbench(watched.page)) };
 }
