@@ -45,7 +45,9 @@ async function openReport(page: Page, mutant: string): Promise<void> {
   await page.goto(ui.url);
   // A click with the mouse would scroll the name, which is longer than its line, until its end is seen.
   await page.getByText(`[mutant:${mutant}]`).first().dispatchEvent("click", {}, longWait);
-  await page.getByTestId("report").waitFor(longWait);
+  // A test's annotations arrive before its error, and the banner polls for the result.
+  await page.getByTestId("report").locator("pre", { hasText: "Replay:" }).first().waitFor(longWait);
+  await page.locator("#workbook-banner.failed").waitFor();
   await page.mouse.move(640, 700);
 }
 
