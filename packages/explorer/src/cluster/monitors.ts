@@ -23,9 +23,9 @@ interface MonitorStep {
 
 /** One monitor, with its interned states and the invariants on it. */
 class MemoizedMonitor {
-  readonly monitor: Monitor<unknown>;
+  declare readonly monitor: Monitor<unknown>;
   readonly states = new Interner<unknown>();
-  private readonly invariants: readonly Always[];
+  declare private readonly invariants: readonly Always[];
   private readonly steps: (MonitorStep | undefined)[][] = [];
   /** The memoized verdict on each state: a violation, or false. */
   private readonly verdicts: (PropertyFailure | false)[] = [];
@@ -84,10 +84,10 @@ class MemoizedMonitor {
 export class Monitors {
   /** Called for each monitor step when it's first computed. */
   onStep: ((monitorIndex: number, state: number, list: number) => void) | undefined;
-  readonly instances: readonly MemoizedMonitor[];
-  private readonly lists: Interner<readonly Observed[]>[];
+  declare readonly instances: readonly MemoizedMonitor[];
+  declare private readonly lists: Interner<readonly Observed[]>[];
   private readonly events = new Interner<Observed>();
-  private readonly goals: readonly Goal[];
+  declare private readonly goals: readonly Goal[];
 
   constructor(invariants: readonly Always[], goals: readonly Goal[], others: readonly Monitor<unknown>[] = []) {
     const monitors = new Set([...invariants, ...goals].map(({ monitor }) => monitor).concat(others));

@@ -13,7 +13,7 @@ export class Graph {
   private readonly begins = new IntList();
   private readonly to = new IntList();
   private readonly labels = new IntList();
-  private readonly processes: number;
+  declare private readonly processes: number;
 
   constructor(processes: number) {
     this.processes = processes;
@@ -87,10 +87,10 @@ export class Graph {
 
 /** An adjacency list in compressed sparse row (CSR) form. */
 export class Adjacency {
-  private readonly begins: Int32Array;
+  declare private readonly begins: Int32Array;
   /** The state at the other end of each transition. */
-  readonly ends: Int32Array;
-  readonly actions: Int32Array;
+  declare readonly ends: Int32Array;
+  declare readonly actions: Int32Array;
 
   constructor(begins: Int32Array, ends: Int32Array, actions: Int32Array) {
     this.begins = begins;

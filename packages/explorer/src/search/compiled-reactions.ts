@@ -49,8 +49,8 @@ export class CompiledReactions {
   private codeLength = 1;
   private readonly programs = new PairMap();
   private readonly statusByLocal: number[] = [];
-  private readonly system: System;
-  private readonly source: ReactionSource;
+  declare private readonly system: System;
+  declare private readonly source: ReactionSource;
 
   constructor(system: System, source: ReactionSource) {
     this.system = system;

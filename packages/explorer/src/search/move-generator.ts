@@ -26,16 +26,16 @@ const noMessages: readonly number[] = [];
  * until it has optimized the loop.
  */
 export class MoveGenerator {
-  readonly writer: SuccessorWriter;
-  private readonly system: System;
-  private readonly budgets: Budgets;
-  private readonly layout: Layout;
-  private readonly isForgetless: boolean;
-  private readonly inFlight: MessageStore;
+  declare readonly writer: SuccessorWriter;
+  declare private readonly system: System;
+  declare private readonly budgets: Budgets;
+  declare private readonly layout: Layout;
+  declare private readonly isForgetless: boolean;
+  declare private readonly inFlight: MessageStore;
   /** The same store, if links are FIFO. */
-  private readonly queues: FifoQueues | undefined;
+  declare private readonly queues: FifoQueues | undefined;
   /** The events that may happen to a process, by its status. */
-  private readonly eventsAt: readonly (readonly PossibleEvent[])[];
+  declare private readonly eventsAt: readonly (readonly PossibleEvent[])[];
   private from!: StateVector;
   private into!: Successors;
   /**
@@ -44,6 +44,8 @@ export class MoveGenerator {
    */
   private messages = new Int32Array(64);
   private messageCount = 0;
+  /** True if some process isn't up. `firstWaiting` sets it for each state. */
+  private hasStopped = false;
   /** The messages to processes that are down, including duplicates. They aren't among `messages`. */
   private heldMessages = noMessages;
 
@@ -87,7 +89,7 @@ export class MoveGenerator {
       if (isQuiet && this.heldMessages.length > 0) this.emitRetransmissions(false);
       this.emitMessageFaults();
     }
-    this.emitNodeEvents();
+    if (this.eventsAt[up]!.length > 0 || this.hasStopped) this.emitNodeEvents();
     this.emitPartitions();
   }
 
@@ -179,7 +181,7 @@ export class MoveGenerator {
   private emitTimers(isQuiet: boolean): void {
     for (let process = 0; process < this.layout.processes; process++) {
       const local = this.local(process);
-      if (this.writer.reactions.status(local) !== up) continue;
+      if (this.writer.reactions.status(local) !== up || this.writer.reactions.timers(local).length === 0) continue;
 
       const usualSlot = this.slotOfTimers(process, isQuiet);
       const refund = usualSlot === unbounded ? Refund.none : this.refundOf(process);
@@ -404,8 +406,11 @@ export class MoveGenerator {
   }
 
   private firstWaiting(): number {
+    this.hasStopped = false;
     for (let process = 0; process < this.layout.processes; process++) {
-      if (this.writer.reactions.status(this.local(process)) === waiting) return process;
+      const status = this.writer.reactions.status(this.local(process));
+      if (status === waiting) return process;
+      if (status !== up) this.hasStopped = true;
     }
     return -1;
   }

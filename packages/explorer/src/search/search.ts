@@ -57,10 +57,10 @@ interface PossibleMove {
 }
 
 export class Search {
-  readonly table: StateTable;
-  readonly graph: Graph;
-  readonly layout: Layout;
-  readonly budgets: Budgets;
+  declare readonly table: StateTable;
+  declare readonly graph: Graph;
+  declare readonly layout: Layout;
+  declare readonly budgets: Budgets;
   /** Why the search ended early: it reached its bound, or was asked to stop. */
   stopReason: "bound" | "asked" | undefined;
   private readonly frontier = new Frontier();
@@ -71,13 +71,13 @@ export class Search {
   /** Scratch space: the canonical forms of successors, and one full vector. */
   private readonly vectors = new VectorDeltas();
   private readonly vector = new ScratchVector();
-  private readonly generator: MoveGenerator;
-  private readonly canonicalizer: Canonicalizer | undefined;
-  private readonly initialMonitors: readonly number[];
+  declare private readonly generator: MoveGenerator;
+  declare private readonly canonicalizer: Canonicalizer | undefined;
+  declare private readonly initialMonitors: readonly number[];
   private sinceCheckIn = 0;
   private bound = 0;
-  private readonly system: System;
-  private readonly options: SearchOptions;
+  declare private readonly system: System;
+  declare private readonly options: SearchOptions;
 
   constructor(system: System, options: SearchOptions) {
     const { monitors, conditions, inFlightCap, symmetry, keepsGraph, spentFilter } = options;

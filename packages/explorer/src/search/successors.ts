@@ -42,7 +42,7 @@ export interface WriterOptions {
 
 /** Computes the successors of one state at a time. */
 export class SuccessorWriter {
-  readonly reactions: CompiledReactions;
+  declare readonly reactions: CompiledReactions;
   /** False if a reaction wasn't memoized yet. It has been requested, and the state must be expanded again. */
   isComplete = true;
   /** Whether to record self-loops, which the liveness checks need. */
@@ -50,21 +50,21 @@ export class SuccessorWriter {
   /** Set by the caller: messages that the next moves remove, because they arrived while their receiver was down. */
   lostMessages: readonly number[] = [];
   /** True if the messages in flight to a crashed process stay in the vector for as long as it may restart. */
-  readonly holdsMessages: boolean;
+  declare readonly holdsMessages: boolean;
   /** Set by the caller: the `Refund` that the next moves give their process. */
   refund = Refund.none;
   from!: StateVector;
   into!: Successors;
   /** The scratch vector. Between moves, it equals the state that is being expanded. */
   readonly vector = new ScratchVector();
-  private readonly budgets: Budgets;
-  private readonly layout: Layout;
-  private readonly allowsMidStepCrash: boolean;
-  private readonly inFlight: MessageStore;
-  private readonly system: System;
-  private readonly monitors: Monitors;
-  private readonly isForgetless: boolean;
-  private readonly cap: number;
+  declare private readonly budgets: Budgets;
+  declare private readonly layout: Layout;
+  declare private readonly allowsMidStepCrash: boolean;
+  declare private readonly inFlight: MessageStore;
+  declare private readonly system: System;
+  declare private readonly monitors: Monitors;
+  declare private readonly isForgetless: boolean;
+  declare private readonly cap: number;
   private messageBuffer = new Int32Array(64);
 
   constructor({ system, reactionSource, monitors, budgets, layout, inFlight, conditions, inFlightCap }: WriterOptions) {
@@ -176,8 +176,7 @@ export class SuccessorWriter {
     const { length } = vector;
     into.generatedMoves++;
 
-    const hasChanged = into.vectors.stageDelta(vector.words, length, from);
-    into.vectors.undo(vector, from);
+    const hasChanged = into.vectors.stageAndUndo(vector, from, this.layout.messages);
     if (!failure && !hasChanged) {
       if (crashSlot === unbounded && this.recordsSelfLoops) into.selfLoops.push(kind, process, operand, early ? 1 : 0);
       return false;

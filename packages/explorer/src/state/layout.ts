@@ -68,20 +68,20 @@ export class Budgets {
   /** The cost of using each slot: 1 for a fault. */
   readonly costs: number[] = [];
   /** The slot lookup for events that need no budget. */
-  readonly free: SlotOf;
-  readonly crashes: SlotOf;
-  readonly drops: SlotOf;
-  readonly duplicates: SlotOf;
-  readonly timeouts: SlotOf;
-  readonly partitions: number;
+  declare readonly free: SlotOf;
+  declare readonly crashes: SlotOf;
+  declare readonly drops: SlotOf;
+  declare readonly duplicates: SlotOf;
+  declare readonly timeouts: SlotOf;
+  declare readonly partitions: number;
   /** The slot that counts the timers that may still expire during a pause. Each pause refills it. */
-  readonly pauseTimeouts: number;
+  declare readonly pauseTimeouts: number;
   /** One slot per node, which counts the timers that its pause has made overdue. */
-  readonly leeway: SlotOf;
+  declare readonly leeway: SlotOf;
   /** One slot per node, which holds its `Refund`. */
-  readonly refunds: readonly number[] | undefined;
-  private readonly faults: Faults;
-  private readonly slots: ReadonlyMap<BudgetName, SlotOf>;
+  declare readonly refunds: readonly number[] | undefined;
+  declare private readonly faults: Faults;
+  declare private readonly slots: ReadonlyMap<BudgetName, SlotOf>;
 
   constructor(faults: Faults, nodes: readonly NodeId[], maxTimeoutsPerPause = Infinity, hasRefunds = false) {
     this.faults = faults;

@@ -22,7 +22,7 @@ export interface MessageStore {
 
 /** A sorted list of message ids, with duplicates. */
 export class Multiset implements MessageStore {
-  protected readonly first: number;
+  declare protected readonly first: number;
 
   /** @param first the first word of a vector that holds messages */
   constructor(first: number) {
@@ -67,7 +67,7 @@ export class Multiset implements MessageStore {
 
 /** A list of message ids that is sorted by link, and in the order of sending within a link. */
 export class FifoQueues extends Multiset {
-  private readonly system: System;
+  declare private readonly system: System;
 
   constructor(first: number, system: System) {
     super(first);
@@ -93,7 +93,7 @@ export class FifoQueues extends Multiset {
 
 /** A bitset of message ids. The last word is never 0, so that equal sets give equal vectors. */
 export class ForgetlessSet implements MessageStore {
-  private readonly first: number;
+  declare private readonly first: number;
 
   /** @param first the first word of a vector that holds messages */
   constructor(first: number) {

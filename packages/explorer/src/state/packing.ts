@@ -58,15 +58,15 @@ export interface Origin {
 /** One assignment of bit fields. */
 export class Packing {
   /** The number of words in a packed vector. */
-  readonly stride: number;
-  private readonly shape: VectorShape;
-  private readonly ranks: readonly Ranks[];
+  declare readonly stride: number;
+  declare private readonly shape: VectorShape;
+  declare private readonly ranks: readonly Ranks[];
   /** For each field: its word, its shift and its mask. */
-  readonly words: Int32Array;
-  readonly shifts: Int32Array;
-  readonly masks: Int32Array;
+  declare readonly words: Int32Array;
+  declare readonly shifts: Int32Array;
+  declare readonly masks: Int32Array;
   /** List items are stored one higher: 0 is the end of the list. */
-  private readonly bias: number;
+  declare private readonly bias: number;
 
   constructor(
     shape: VectorShape,
@@ -246,11 +246,11 @@ function distributeFreeBits(fields: readonly BitField[]): void {
 
 /** Copies packed vectors into a wider packing. */
 export class Repacker {
-  private readonly from: Int32Array;
-  private readonly shifts: Int32Array;
-  private readonly masks: Int32Array;
-  private readonly to: Int32Array;
-  private readonly toShifts: Int32Array;
+  declare private readonly from: Int32Array;
+  declare private readonly shifts: Int32Array;
+  declare private readonly masks: Int32Array;
+  declare private readonly to: Int32Array;
+  declare private readonly toShifts: Int32Array;
 
   constructor(old: Packing, wider: Packing) {
     const fields = Array.from(old.masks.keys()).filter((field) => old.masks[field] !== 0);

@@ -6,7 +6,7 @@ import { maxWidths, type Origin, Packing, Repacker, type VectorShape } from "./p
 import { PackedVectors, type StateVector, type VectorDeltas } from "./state-vector.ts";
 
 /** The number of states in a chunk of memory, as a power of two. */
-const chunkBits = 13;
+const chunkBits = 11;
 const chunkMask = (1 << chunkBits) - 1;
 
 /** The layout of a record, which is contiguous for cache locality. The packed vector takes the remaining words. */
@@ -14,11 +14,11 @@ const record = { hash: 0, parent: 1, distance: 2, vector: 3 } as const;
 
 export class StateTable {
   size = 0;
-  private packing: Packing;
+  declare private packing: Packing;
   /** Records in chunks, so that growing copies nothing. */
   private chunks: Int32Array[] = [];
   /** The number of words in a record. */
-  private recordLength: number;
+  declare private recordLength: number;
   /**
    * The hash table, with linear probing. A slot's low bits hold the state's id plus one, and its high bits those of the
    * state's hash.

@@ -17,10 +17,15 @@ export function copyOf({ words, length }: StateVector): StateVector {
   return { words: words.slice(0, length), length };
 }
 
+/** A mask of this many bits is still a small integer in V8. */
+const trackedWords = 30;
+
 /** The scratch vector of the state that is being expanded. Each move changes it, and is undone before the next. */
 export class ScratchVector {
   words = new Int32Array(1 << 8);
   length = 0;
+  /** One bit for each of the first `trackedWords` words that `set` has written since the last undo. */
+  dirty = 0;
 
   copy(from: Int32Array, length: number): void {
     this.length = length;
@@ -35,6 +40,7 @@ export class ScratchVector {
 
   set(at: number, word: number): void {
     this.words[at] = word;
+    if (at < trackedWords) this.dirty |= 1 << at;
   }
 
   ensureCapacity(length: number): void {
@@ -90,23 +96,46 @@ export class VectorDeltas {
     return end > this.stagedBegin || length !== origin.length;
   }
 
+  /** Stages a move's delta and undoes it, in one pass. Words before `tail` must have been written by `set`. */
+  stageAndUndo(vector: ScratchVector, origin: StateVector, tail: number): boolean {
+    const { words, length } = vector;
+    const { words: before, length: oldLength } = origin;
+    const begin = this.stagedBegin;
+    if (begin + 2 * length > this.changes.length) this.growChanges(begin + 2 * length);
+    const { changes } = this;
+    let end = begin;
+
+    for (let bits = vector.dirty; bits !== 0; bits &= bits - 1) {
+      const at = 31 - Math.clz32(bits & -bits);
+      if (words[at] === before[at]) continue;
+      changes[end++] = at;
+      changes[end++] = words[at]!;
+      words[at] = before[at]!;
+    }
+
+    for (let at = Math.min(tail, trackedWords); at < length; at++) {
+      const word = words[at]!;
+      if (at < oldLength) {
+        if (word === before[at]) continue;
+        words[at] = before[at]!;
+      }
+      changes[end++] = at;
+      changes[end++] = word;
+    }
+    for (let at = length; at < oldLength; at++) words[at] = before[at]!;
+
+    vector.length = oldLength;
+    vector.dirty = 0;
+    this.stagedEnd = end;
+    return end > begin || length !== oldLength;
+  }
+
   /** Adds the staged delta to the list, as a vector of this length. */
   commitDelta(length: number): void {
     if (this.count === this.ends.length) this.grow();
     this.ends[this.count] = this.stagedEnd;
     this.lengths[this.count++] = length;
     this.stagedBegin = this.stagedEnd;
-  }
-
-  /** Undoes the staged delta in a vector, which then equals its origin again. */
-  undo(vector: ScratchVector, origin: StateVector): void {
-    const { changes, stagedEnd } = this;
-    const { words } = vector;
-    const { words: before, length } = origin;
-    for (let at = this.stagedBegin; at < stagedEnd && changes[at]! < length; at += 2)
-      words[changes[at]!] = before[changes[at]!]!;
-    for (let at = vector.length; at < length; at++) words[at] = before[at]!;
-    vector.length = length;
   }
 
   /** Reconstructs one of the vectors in full. */

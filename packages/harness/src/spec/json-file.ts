@@ -2,7 +2,8 @@
  * Internal: parses the JSON files that authors write, and reports each problem with its line. A recursive descent
  * parser finds the lines.
  */
-import * as z from "zod";
+import type * as z from "zod";
+import { toDotPath } from "zod/v4/core";
 
 /** The keys and indexes that lead to a value. */
 export type JsonPath = readonly PropertyKey[];
@@ -42,7 +43,7 @@ export function parseJsonFile<T>(text: string, file: string, schema: z.ZodType<T
   const lines = new JsonLines(text);
   const problems = result.error.issues.map(findCause).map((issue) => {
     const unknownKeys = issue.code === "unrecognized_keys" ? issue.keys.slice(0, 1) : [];
-    const where = issue.path.length > 0 ? `${z.core.toDotPath(issue.path)}: ` : "";
+    const where = issue.path.length > 0 ? `${toDotPath(issue.path)}: ` : "";
     return { line: lines.find([...issue.path, ...unknownKeys]), message: `${where}${issue.message}` };
   });
   throw new InvalidFileError(file, problems);

@@ -5,7 +5,8 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { getNodeValue, type Node, type ParseError, parseTree, printParseErrorCode } from "jsonc-parser";
-import * as z from "zod";
+import type * as z from "zod";
+import { toDotPath } from "zod/v4/core";
 import { createInputError } from "../problems/input-error.ts";
 import { normalizeKey } from "./normalize.ts";
 import { type Log, logToStderr, readText } from "./text.ts";
@@ -36,10 +37,10 @@ export function readWritten<Schema extends z.ZodType>(
   const result = schema.safeParse(getNodeValue(document.root));
   if (result.success) return result.data;
 
-  const fields = result.error.issues.map(({ path }) => z.core.toDotPath(path));
+  const fields = result.error.issues.map(({ path }) => toDotPath(path));
   const problems = result.error.issues.map((issue) => {
     const path = [...issue.path, ...(issue.code === "unrecognized_keys" ? issue.keys.slice(0, 1) : [])];
-    const prefix = issue.path.length === 0 ? "" : `${z.core.toDotPath(issue.path)}: `;
+    const prefix = issue.path.length === 0 ? "" : `${toDotPath(issue.path)}: `;
     return `  line ${findLine(path, document)}: ${prefix}${issue.message}`;
   });
   throw createInputError("invalid-settings", `${file}:\n${problems.join("\n")}`, { fields });
