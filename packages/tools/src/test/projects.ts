@@ -1,5 +1,5 @@
 /** The workbook's own tests as Vitest projects: one for each package, `browser`, and the graders' self-tests. */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join, posix, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -101,6 +101,15 @@ export function gradersProject(root: string, selectedExercises?: readonly string
   return { test: { ...test, testTimeout: 3 * timeoutMs, maxConcurrency: maxJobs, provide: { selectedExercises } } };
 }
 
+/**
+ * Each installation of the packages gets a new folder. Otherwise Vitest would empty it at every start from then on,
+ * while other suites are using it.
+ */
+export function findModuleCache(root: string): string {
+  const installation = statSync(join(root, "node_modules", ".package-lock.json"), { throwIfNoEntry: false });
+  return join(root, "node_modules", ".cache", "workbook", `tests-${Math.round(installation?.mtimeMs ?? 0)}`);
+}
+
 function findTestedFolders(root: string): string[] {
   return readWorkspaces(root).flatMap(({ folder }) => (hasUnitTests(root, folder) ? folder : []));
 }
@@ -127,10 +136,7 @@ function defineProject(root: string, name: string, folder: string, include: stri
       },
       globalSetup: fileURLToPath(new URL("temporary-folder.ts", import.meta.url)),
       // Most packages import the same modules, so Vite's output is cached by content.
-      experimental: {
-        fsModuleCache: true,
-        fsModuleCachePath: join(root, "node_modules", ".cache", "workbook", "tests"),
-      },
+      experimental: { fsModuleCache: true, fsModuleCachePath: findModuleCache(root) },
     },
   } satisfies Project;
 }

@@ -17,7 +17,7 @@ import {
 } from "vitest/node";
 import type { ResultGroup, Timing } from "../cli/tally.ts";
 import { showProgress } from "../cli/terminal.ts";
-import { selfTestProjects } from "./projects.ts";
+import { findModuleCache, selfTestProjects } from "./projects.ts";
 import { browserFolder } from "./suites.ts";
 
 export interface VitestRun {
@@ -65,7 +65,7 @@ export async function runVitest(root: string, run: VitestRun, onGroup: OnGroup):
     "test",
     // Outside CI, Vitest would write to snapshot files.
     { ...options, reporters, config: false, watch: false, update: "none" },
-    {},
+    { test: { experimental: { fsModuleCachePath: findModuleCache(root) } } },
     { stdout: discard, stderr: discard },
   );
   // With a lowercase drive letter, the workers would load Vitest twice (vitest-dev/vitest#10692).
