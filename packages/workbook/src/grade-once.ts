@@ -7,6 +7,7 @@ import { PassingRemarks } from "@workbook/course/internal/passing-remarks";
 import { recordGrade } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { announceStarterChange } from "@workbook/course/internal/update/original-starter";
+import { describeVanishedWork } from "@workbook/course/internal/update/vanished-work";
 import { toHtml } from "@workbook/diagram";
 import { type GradeSettings, type RequirementRecord, reportSchema, targetIn } from "@workbook/grading";
 import { readExercise, readLesson, readRelease } from "@workbook/grading/course";
@@ -70,7 +71,9 @@ export async function gradeOnce(
   const remarks = [
     remarkLines.join("\n"),
     options.watch && run.records.length === 0 ? explainNothingGraded(options, run, exercises) : "",
-    ...(isOwnWork(target) ? exercises.map((id) => announceStarterChange(root, id) ?? "") : []),
+    ...(isOwnWork(target)
+      ? exercises.map((id) => describeVanishedWork(root, [id]) ?? announceStarterChange(root, id) ?? "")
+      : []),
   ];
   const solved = isOwnWork(target) ? exercises.filter((id) => solves(options, run, id)) : [];
   const grade = { run, remarks: remarks.filter((remark) => remark !== ""), solved };

@@ -87,6 +87,12 @@ function findTargetFolder(root: string, exerciseId: string, { kind, dir }: Targe
     throw new Error(`there is no folder ${shownPath(root, folder)}; pass a folder with ${contents}`);
   };
 
+  const hasLostWork = kind === "submission" && dir === undefined && !isFolder(workFolder(root, exerciseId));
+  if (hasLostWork)
+    throw new Error(
+      `exercises/${exerciseId}/src is gone; restore it with Git, or start over: npm run reset -- ${exerciseId}`,
+    );
+
   if (kind === "submission")
     return requireFolder(dir ?? workFolder(root, exerciseId), `the same files as exercises/${exerciseId}/src`);
   if (kind === "starter") return requireFolder(join(exerciseFolder(root, exerciseId), "starter"), "the starter code");

@@ -2,13 +2,14 @@
  * Creates each exercise's `src/`, which the course doesn't ship, as a copy of its `starter/`. Until the learner edits
  * it, `src/` is kept in sync with new versions of the starter.
  */
-import { existsSync, lstatSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join, sep } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";
 import { exerciseIds, homeOf, workFolder } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { type Files, hashFiles, listCourseFiles } from "./files.ts";
 import { findStarterEdits, formatOriginal, originalFile, readStarter } from "./original-starter.ts";
+import { listVanishedFiles } from "./vanished-work.ts";
 
 /** True if a file with this path and hash came with some version of the course. */
 export type WasHandedOut = (path: string, hash: string) => boolean;
@@ -21,7 +22,7 @@ const markerHeading = "# The unchanged starter. The workbook removes this file w
 
 /** True if `syncStarters` has nothing to do. */
 export function hasStarters(root: string): boolean {
-  return exerciseIds(root).every((id) => planSync(root, id).files.size === 0);
+  return exerciseIds(root).every((id) => planSync(root, id).files.size === 0 && !lacksFolder(root, id));
 }
 
 /**
@@ -36,6 +37,7 @@ export function isStarted(root: string, id: string): boolean {
  * Creates missing `src/` folders, and updates unmodified ones to the current starter. In a started exercise, it only
  * restores missing starter files, which other files may import. The same goes for an exercise whose starter the learner
  * has edited: if the edit were recorded as the course's, restoring the starter would erase it from `src/` too.
+ * An exercise whose files Git may have taken is left alone (see `vanished-work.ts`).
  *
  * @param wasHandedOut recognizes the starters of versions that left no record
  * @returns the paths of the files that were added to started exercises
@@ -51,8 +53,15 @@ export function syncStarters(root: string, wasHandedOut?: WasHandedOut): string[
       if (contents === undefined) rmSync(file, { force: true });
       else writeAtomic(file, contents);
     }
+
+    if (lacksFolder(root, id)) mkdirSync(workFolder(root, id), { recursive: true });
     return addedPaths.map((path) => `exercises/${id}/src/${path}`);
   });
+}
+
+/** Commands need a `src/` even if its files have vanished. An empty folder isn't in Git's way. */
+function lacksFolder(root: string, id: string): boolean {
+  return !existsSync(workFolder(root, id)) && listVanishedFiles(root, id).length > 0;
 }
 
 /**
@@ -104,6 +113,9 @@ function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => f
   const isStarted =
     ![...currentTree].every(isUnmodified) ||
     ![...starterTree.keys()].every((path) => currentTree.has(path) || isMissing(path));
+
+  // The records stay too, for the files that come back.
+  if (listVanishedFiles(root, id).length > 0) return { isStarted, files: new Map(), addedPaths: [] };
 
   const isOutdated = (path: string) => currentTree.get(path) !== starterTree.get(path);
   const pathsToSync = isStarted

@@ -32,6 +32,7 @@ import { describeNext } from "../next-exercise.ts";
 import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
 import { describeStarterEdits } from "../update/original-starter.ts";
+import { describeVanishedWork } from "../update/vanished-work.ts";
 import { fitSummary } from "./fit-summary.ts";
 import { findUiOrigin } from "./run-pages.ts";
 
@@ -211,7 +212,8 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
   const { record, heading, aside } = failure;
   const location = locateVerdict(root, record, target);
   const fileLines = location ? [`File: ${location}`] : [];
-  if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines];
+  const vanishedWork = isOwnWork(target) ? describeVanishedWork(root, [exercise]) : undefined;
+  if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines, vanishedWork].filter(isText);
 
   const verdict = `To fix: ${record.id}: ${record.message}`;
   return [...whereabouts, aside, ...run, verdict, ...fileLines, ...describeCause(failure)].filter(isText);

@@ -13,6 +13,7 @@ import {
 } from "@workbook/course/internal/update/original-starter";
 import { moveStarterEdits } from "@workbook/course/internal/update/restore-starter";
 import { isStarted, listPlaceholders, syncStarters } from "@workbook/course/internal/update/starters";
+import { restoreVanishedFiles } from "@workbook/course/internal/update/vanished-work";
 import { writeFiles } from "@workbook/grading/checkpoints";
 import { findExercises, readExercise, workFolder } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
@@ -25,13 +26,14 @@ interface Options {
   readonly checkpoint?: number;
   readonly showMe?: boolean;
   readonly starter?: boolean;
+  readonly missing?: boolean;
   readonly json?: boolean;
 }
 
 export function resetCommand(): Command {
   return new Command("reset")
     .description("Reset an exercise's src/ to the starter. Your code is backed up in a folder next to it.")
-    .argument("<NN>", "the exercise's number or name")
+    .argument("[NN]", "the exercise's number or name")
     .addOption(
       new Option(
         "--checkpoint <STEP>",
@@ -49,11 +51,19 @@ export function resetCommand(): Command {
         "if you edited starter/ by mistake: move your edits to src/, and restore starter/",
       ).conflicts("checkpoint"),
     )
+    .addOption(
+      new Option("--missing", "restore only the files that are gone from src/; without NN, in all exercises").conflicts(
+        ["checkpoint", "starter"],
+      ),
+    )
     .option("--json", "print the result as JSON")
     .action(reset);
 }
 
-function reset(name: string, options: Options): void {
+function reset(name: string | undefined, options: Options, command: Command): void {
+  if (options.missing) return restoreMissing(findExercises(root, name === undefined ? [] : [name]), options.json);
+  if (name === undefined) command.error("error: missing required argument 'NN'");
+
   const [id = ""] = findExercises(root, [name]);
   const { checkpoint, json } = options;
   if (checkpoint !== undefined) return takeCheckpoint(id, checkpoint, options);
@@ -67,8 +77,19 @@ function reset(name: string, options: Options): void {
   if (starterEdits !== undefined) process.stdout.write(`${starterEdits}\n`);
 }
 
+function restoreMissing(ids: readonly string[], json: boolean | undefined): void {
+  const restored = ids.flatMap((id) => restoreVanishedFiles(root, id).map((path) => `exercises/${id}/src/${path}`));
+  if (json) return printJson("reset", { restored });
+
+  const lines = restored.map((path) => `${path} is the starter again`);
+  process.stdout.write(`${lines.join("\n") || "no file is missing; nothing was changed"}\n`);
+}
+
 export function describeReset(id: string, backup: string | undefined): string {
   if (backup === undefined) return `exercises/${id}/src is already the starter; nothing was changed`;
+
+  const hadNoFiles = readdirSync(backup).length === listPlaceholders(backup).length;
+  if (hadNoFiles) return `exercises/${id}/src has the starter again`;
   return `exercises/${id}/src was reset to the starter; your work is in ${backup}`;
 }
 

@@ -2,8 +2,9 @@
 
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { printJson } from "@workbook/course/internal/json";
+import { describeVanishedWork } from "@workbook/course/internal/update/vanished-work";
 import { Command } from "commander";
-import { bold } from "../colours.ts";
+import { bold, yellow } from "../colours.ts";
 import { overviewText } from "../dashboard/overview.ts";
 import { root } from "../installation.ts";
 
@@ -27,4 +28,7 @@ function status(options: { readonly json?: boolean; readonly parts?: boolean }):
     ? `Next: exercises/${next.id}/README.md, then ${bold(`npm run grade -- ${next.number}`)}`
     : completionMessage;
   process.stdout.write(`${overviewText(course, options.parts ? "parts" : "tracks")}\n\n${advice}\n`);
+
+  const vanishedWork = describeVanishedWork(root);
+  if (vanishedWork) process.stdout.write(`\n${yellow(vanishedWork)}\n`);
 }

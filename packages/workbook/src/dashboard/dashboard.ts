@@ -19,6 +19,7 @@ import {
   readCourseStatus,
 } from "@workbook/course/internal/course-status";
 import { progressPath, recordHint } from "@workbook/course/internal/progress";
+import { describeVanishedWork } from "@workbook/course/internal/update/vanished-work";
 import { watchSources } from "@workbook/course/internal/watch-sources";
 import { readHints, workFolder } from "@workbook/grading/course";
 import { findLearnerStep } from "../checkpoints/access.ts";
@@ -217,10 +218,14 @@ export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((opti
 
   const question = pendingAction && confirmations[pendingAction]?.(exercise);
   const above = [bold(suggestKey(exercise)), serverStates, ""];
-  const failure = wrapLines(failureText(exercise), useSize().columns).join("\n");
+  const failure = wrapLines(describeProblem(exercise), useSize().columns).join("\n");
   const below = ["", ...(failure ? [failure, ""] : []), question ? yellow(question) : help];
   return [...above, useCourse(lines, [...above, ...below]), ...below].join("\n");
 });
+
+function describeProblem(exercise: ExerciseStatus): string {
+  return describeVanishedWork(root, [exercise.id]) ?? (failureText(exercise) || describeVanishedWork(root) || "");
+}
 
 /** The first line: the one key that takes the learner forward. */
 function suggestKey({ number, state, again, changed, points, outOf }: ExerciseStatus): string {
@@ -247,7 +252,7 @@ function useLiveStatus(initialStatus: CourseStatus): CourseStatus {
         // An update or a checkout is halfway through. The next change brings another try.
       }
     };
-    return watchSources([progressPath(root), ...folders], refresh, 300).close;
+    return watchSources([progressPath(root), ...folders], refresh, 1000).close;
   }, []);
   return status;
 }

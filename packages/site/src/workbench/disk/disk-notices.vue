@@ -74,6 +74,10 @@ function resolve(winner: "page" | "disk"): void {
     There's a backup in {{ folder.replace(/[^/]+$/, lastBackup) }}.
     <button type="button" class="place" @click="lastBackup = ''">Got it</button>
   </p>
+  <p v-if="files.starter.size > 0 && texts.size === 0 && snapshot.skipped.length === 0" class="news" role="alert">
+    <strong>Your files are gone from {{ folder }}.</strong>
+    If Git has them, bring them back, for example with <code>git stash pop</code>. Otherwise, choose “Start over” under “Files”.
+  </p>
   <p v-if="snapshot.skipped.length > 0" class="news">
     This page can't open links or very large files, so it leaves out {{ snapshot.skipped.join(", ") }}. Grade in a terminal instead.
   </p>
