@@ -11,6 +11,7 @@ import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import type { RunLine } from "../runs/selected-event.ts";
 import { type Mark, runMarks, showMarks, showRunLines, toOffset } from "./editor-marks.ts";
+import { replaceText, resettableHistory } from "./replace-text.ts";
 import type { SourceLocation } from "./source-locations.ts";
 
 /** Colours are CSS variables, so the editor follows the site's light and dark themes. */
@@ -127,18 +128,6 @@ const isTyping = StateField.define({
 /** Marks a change that the learner didn't make in this editor, and that needn't be saved. */
 const fromStore = Annotation.define<boolean>();
 
-/** Replaces only what lies between the common start and end, so that the cursor and the scroll position stay. */
-function findChange(before: string, after: string) {
-  if (before === after) return undefined;
-
-  const shorter = Math.min(before.length, after.length);
-  let from = 0;
-  let tail = 0;
-  while (from < shorter && before[from] === after[from]) from++;
-  while (from + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
-  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
-}
-
 export interface EditorFile {
   /** The path as a tab shows it. */
   readonly path: string;
@@ -154,6 +143,8 @@ export interface EditorSettings {
   onSave(): void;
   /** The id of the element that explains how to leave the editor with the keyboard. */
   readonly helpId: string;
+  /** True if other programs can save the files too. Undo must not take such a save back. */
+  readonly isOnDisk: boolean;
 }
 
 /** For this long after Escape, Tab moves the focus out of the editor, unless another key is pressed. */
@@ -189,10 +180,8 @@ export class Editor {
       else this.scrollTo(this.view.state.selection.main.head);
     }
 
-    // The text was replaced, or changed elsewhere. This is undoable like any edit.
-    const { state } = this.view;
-    const changes = findChange(state.doc.toString(), state.toText(file.text).toString());
-    if (changes) this.view.dispatch({ changes, annotations: fromStore.of(true) });
+    const replacement = replaceText(this.view.state, file.text, { isUndoable: !this.settings.isOnDisk });
+    for (const step of replacement) this.view.dispatch(step, { annotations: fromStore.of(true) });
 
     this.mark(this.marks);
     if (isNewFile) this.markRunLines(this.runLines);
@@ -294,6 +283,7 @@ export class Editor {
       cursorKeeper,
       editorOnlyScrolling,
       isTyping,
+      resettableHistory,
       appearance,
       listener,
       attributes,

@@ -29,15 +29,16 @@ export class OpenFiles {
     this.path = ref(pickInitialFile(this.allFiles.value, bench));
   }
 
-  open(parent: HTMLElement, settings: Omit<EditorSettings, "onChange">): void {
+  open(parent: HTMLElement, settings: Omit<EditorSettings, "onChange" | "isOnDisk">): void {
     const { bench } = this;
-    this.editor = new Editor(parent, { ...settings, onChange: (path, text) => this.write(path, text) });
+    const isOnDisk = bench.files.store.folder !== undefined;
+    this.editor = new Editor(parent, { ...settings, isOnDisk, onChange: (path, text) => this.write(path, text) });
 
     watch([this.allFiles, this.path], () => this.show(), { immediate: true });
     watch(this.stepNumber, (step) => this.showTodo(step), { immediate: true });
     watch(this.marks, (marks) => this.editor?.mark(marks), { immediate: true });
     watch(bench.files.texts, () => this.checkSoon());
-    if (bench.files.store.folder) watch(bench.files.texts, (after, before) => this.showChange(before, after));
+    if (isOnDisk) watch(bench.files.texts, (after, before) => this.showChange(before, after));
 
     addLanguageService(parent, {
       bench,
