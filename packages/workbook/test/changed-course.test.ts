@@ -30,7 +30,7 @@ let course: string;
 let edition: Files;
 
 beforeAll(async () => {
-  course = copyCourse("a clone");
+  course = copyCourse("a clone", "all");
   for (const path of listTrackedFiles(root))
     if (existsSync(join(root, path)) && !existsSync(join(course, path))) cpSync(join(root, path), join(course, path));
   for (const command of ["init -q", "add --intent-to-add ."]) execFileSync("git", command.split(" "), { cwd: course });

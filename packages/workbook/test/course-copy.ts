@@ -9,15 +9,24 @@ import { root } from "../src/installation.ts";
 
 export type CourseForm = "a clone" | "an installed course";
 
-/** Copies the course as a clone, or as `workbook init` installs it. Returns the learner's folder. */
-export function copyCourse(form: CourseForm): string {
+/**
+ * Copies the course as a clone, or as `workbook init` installs it. Returns the learner's folder.
+ *
+ * @param hiddenTestsOf the numbers of the exercises that keep their hidden tests, which the suite must hash
+ */
+export function copyCourse(form: CourseForm, hiddenTestsOf: readonly string[] | "all" = ["00", "01"]): string {
   const home = createTempFolder("My course (ü) & [a] ");
   const course = form === "a clone" ? home : join(home, "node_modules", packageName);
   const listed = execFileSync("git", ["ls-files", "-z", "-co", "--exclude-standard"], { cwd: root, encoding: "utf8" });
   // Without a lock file, no command tries to install packages. The rest is the work of whoever owns this clone, or not
   // needed.
   const leftOut = /^(package-lock\.json|docs\/|exercises\/[^/]+\/(src\/|pictures\/|test\/.*(?<!visible)\.test\.ts))/;
-  for (const path of listed.split("\0"))
+  const isWanted = (path: string) => {
+    const [, number] = /^exercises\/(\d+)[^/]*\/grading\//.exec(path) ?? [];
+    return number === undefined || hiddenTestsOf === "all" || hiddenTestsOf.includes(number);
+  };
+
+  for (const path of listed.split("\0").filter(isWanted))
     if (path !== "" && !leftOut.test(path) && existsSync(join(root, path)))
       cpSync(join(root, path), join(course, path));
   mkdirSync(join(home, "node_modules"), { recursive: true });
