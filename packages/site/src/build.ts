@@ -2,9 +2,11 @@
  * `npm run docs`: generates the API reference and builds the course site into docs/.vitepress/dist. `--dev` starts the
  * dev server instead, and `--instructor` builds the instructors' edition.
  */
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadSource } from "@workbook/launcher";
+import { distFolder, fingerprintSite, stampName } from "@workbook/workbook/internal/site/site-sources";
 import { restoreSwallowedOptions } from "@workbook/workbook/internal/swallowed-options";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { build, createServer } from "vitepress";
@@ -72,8 +74,13 @@ async function makeSite(): Promise<void> {
   // VitePress loads config.ts itself, so these reach it through the environment.
   Object.assign(process.env, { SITE_BASE: base, SITE_URL: url, SITE_REPOSITORY: repository });
   if (dev) return serveSources();
+
+  const fingerprint = fingerprintSite(root);
   await writeReference();
   await build(docs);
+
+  const suitsDashboard = base === "/" && fingerprint === fingerprintSite(root);
+  if (suitsDashboard) writeFileSync(join(distFolder(root), stampName), fingerprint);
 }
 
 async function serveSources(): Promise<void> {

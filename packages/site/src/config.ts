@@ -7,8 +7,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exerciseIds } from "@workbook/grading";
 import { formatRelease, readRelease } from "@workbook/grading/course";
-import { defineConfig, type HeadConfig, type TransformContext } from "vitepress";
+import { defineConfig, type HeadConfig, type Plugin, type TransformContext } from "vitepress";
 import { listPreviewTags } from "./link-previews.ts";
+import { authorOptions, previewOptions, withoutSourceMaps } from "./local/dev-options.ts";
+import { siteFilesOnly } from "./local/site-files-only.ts";
 import { layOutReference } from "./markdown/api-layout.ts";
 import { linkApiNames } from "./markdown/api-links.ts";
 import { linkCitations } from "./markdown/citations.ts";
@@ -21,7 +23,7 @@ import { sizePictures } from "./markdown/picture-sizes.ts";
 import { makeScrollable } from "./markdown/scrolling.ts";
 import { insertWorkbenches } from "./markdown/workbench.ts";
 import { apiSidebar, findNextLesson, navigation, sidebar } from "./navigation.ts";
-import { configureSearch } from "./search.ts";
+import { configureSearch, indexOnlyOnce } from "./search.ts";
 import { referenceOnDemand } from "./typedoc/on-demand.ts";
 import { pruneHashMap, toSitePath } from "./urls.ts";
 import { workbenchModules } from "./workbench/build/plugin.ts";
@@ -29,6 +31,9 @@ import { workbenchModules } from "./workbench/build/plugin.ts";
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** The site's base path on its host, which `build.ts` sets. */
 const base = `/${process.env["SITE_BASE"] ?? ""}/`.replace(/\/+/g, "/");
+/** The dashboard sets this: to `local` for its own build, and to `preview` for the server that it uses until then. */
+const mode = process.env["SITE_MODE"];
+const isPreview = mode === "preview";
 const exercises = exerciseIds(root);
 const courseSidebar = sidebar(root);
 
@@ -50,6 +55,22 @@ function listPageTags({ page, pageData, title, description }: TransformContext):
   const previewTags = listPreviewTags({ path: page, title, description, source }, process.env["SITE_URL"]);
   return page.startsWith("exercises/") ? [["script", {}, hideLessonText], ...previewTags] : previewTags;
 }
+
+/** A development server prerenders nothing, so its page is empty until the scripts have been compiled. */
+const developmentPage: Plugin = {
+  name: "development-page",
+  apply: "serve",
+  transformIndexHtml: (html) => ({
+    html: html.replace(
+      '<div id="app">',
+      '$&<p role="status" style="margin: 20vh 0; font: 16px system-ui; text-align: center">Compiling this page…</p>',
+    ),
+    tags: [
+      { tag: "link", attrs: { rel: "icon", href: `${base}favicon.svg` } },
+      { tag: "script", children: `${process.env["SITE_SCRIPT"] ?? ""}${hideLessonText}` },
+    ],
+  }),
+};
 
 export default defineConfig({
   title: "Distributed transactions",
@@ -75,7 +96,11 @@ export default defineConfig({
     "exercises/README.md",
     // Solutions and hidden requirements, which no learner may see.
     "docs/instructor-site/**",
+    // A learner's own notes.
+    ...(mode ? ["!(docs|exercises)/**", "exercises/*.md", "exercises/*/!(README).md"] : []),
   ],
+  ignoreDeadLinks: mode !== undefined,
+  ...(isPreview && { cacheDir: ".vitepress/cache/preview" }),
   rewrites: toSitePath,
   transformHtml: (text, _file, { page }) => pruneHashMap(text, page),
   lastUpdated: false,
@@ -97,10 +122,10 @@ export default defineConfig({
     },
   },
   themeConfig: {
-    nav: navigation(root),
+    nav: [...(isPreview ? [{ text: "Search is being built…", link: "/api/" }] : []), ...navigation(root)],
     sidebar: { "/api/": apiSidebar, "/": courseSidebar },
     outline: { level: [2, 3] },
-    search: { provider: "local", options: configureSearch(root) },
+    ...(!isPreview && { search: { provider: "local", options: configureSearch(root) } }),
     footer: { message: `Version ${formatRelease(readRelease(root))}` },
     docFooter: { prev: "Previous", next: "Next" },
   },
@@ -119,26 +144,13 @@ export default defineConfig({
     },
     // Local search needs only the button's styles from DocSearch.
     resolve: { alias: [{ find: /^@docsearch\/css$/, replacement: "@docsearch/css/dist/button.css" }] },
-    plugins: [workbenchModules(root, exercises), referenceOnDemand(root)],
-    // Let the dev server pre-bundle these components' dependencies. Discovering them later would reload the page.
-    optimizeDeps: {
-      entries: [
-        "packages/site/src/workbench/workbench-panel.vue",
-        "packages/site/src/adversary/adversary-game.vue",
-        "packages/site/src/first-minute/first-minute.vue",
-      ],
-    },
-    server: {
-      watch: {
-        ignored: [
-          "**/.workbook/**",
-          "**/.turbo/**",
-          "**/exercises/*/src/**",
-          "**/packages/!(site)/src/**",
-          "**/test/**",
-          "**/solutions/**",
-        ],
-      },
-    },
+    plugins: [
+      siteFilesOnly(),
+      developmentPage,
+      indexOnlyOnce,
+      workbenchModules(root, exercises),
+      isPreview ? withoutSourceMaps : referenceOnDemand(root),
+    ],
+    ...(isPreview ? previewOptions : authorOptions),
   },
 });

@@ -9,10 +9,9 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import type { Exercise } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
-import type { DefaultTheme } from "vitepress";
+import type { DefaultTheme, Plugin } from "vitepress";
 import { sourceOf } from "./markdown/links.ts";
 
 /** How a query is run. These functions are serialized into pages, so each must be self-contained. */
@@ -43,6 +42,13 @@ export const searchOptions = {
   },
 };
 
+/** VitePress would index all pages again for the bundle that prerenders them, which never searches. */
+export const indexOnlyOnce: Plugin = {
+  name: "index-only-once",
+  enforce: "pre",
+  load: (id, options) => (options?.ssr && id === "/@localSearchIndex" ? "export default {};" : undefined),
+};
+
 export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
   // An exercise that is in several tracks keeps only its last position.
   const exercises = readTracks(root)
@@ -56,16 +62,9 @@ export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
   // A later entry replaces an earlier one, so what the exercises declare wins.
   const lessonsByTopic = new Map([...findTermLessons(root, exercises, ideas), ...findConceptLessons(exercises)]);
 
-  // VitePress asks for dozens of pages at once. The dashboard shares its process, so each page waits for its own turn
-  // of the event loop.
-  let lastTurn = Promise.resolve();
-
   return {
     miniSearch: { searchOptions },
-    async _render(source, env, md) {
-      lastTurn = lastTurn.then(() => setImmediate());
-      await lastTurn;
-
+    _render(source, env, md) {
       const page = sourceOf(env, root);
       const html = md.render(page.startsWith("docs/api/") ? selectPublicText(source) : source, env);
       if (env.frontmatter?.["search"] === false) return "";

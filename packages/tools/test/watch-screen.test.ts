@@ -3,7 +3,7 @@
  * arrive.
  *
  * @module-tag thorough
- * @module-tag repository
+ * @module-tag course
  */
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -166,8 +166,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
 
     await press("q", "g grade");
     write();
-    // The dashboard's Vitest UI grades the save too, and may be quicker.
-    await terminal.waitForText(/changed since this grade|100\/100/);
+    await terminal.waitForText("changed since this grade");
     await press("l", /Write the missing line[\s\S]*q back/);
     await press("q", "g grade");
     await press("d", /npm run diff -- 00\n.+/);

@@ -1,7 +1,5 @@
 /** Port selection for the workbook's servers. If the usual ports are taken, any free one will do. */
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { writeAtomic } from "@workbook/launcher";
 import getPort from "get-port";
 
@@ -85,7 +83,7 @@ export async function startOnUsualPort(
 
   const usualPort = readPortFile(file)?.port ?? preferredPorts[0]!;
   try {
-    if (await isFree(usualPort)) return await serveAndClaim(usualPort);
+    return await serveAndClaim(usualPort);
   } catch (error) {
     if (!isTaken(error)) throw error;
   }
@@ -95,19 +93,6 @@ export async function startOnUsualPort(
 
   const hasUsualPort = portFile !== undefined || !site.isNew;
   return startOnFreePort(preferredPorts, (port) => (hasUsualPort ? site.serve(port, usualPort) : serveAndClaim(port)));
-}
-
-/** Probes the port first, because starting a site is slow. */
-async function isFree(port: number): Promise<boolean> {
-  const server = createServer();
-  try {
-    await once(server.listen(port, "127.0.0.1"), "listening");
-    return true;
-  } catch {
-    return false;
-  } finally {
-    server.close();
-  }
 }
 
 /** Polls the process that serves the site, and takes over when it exits. */

@@ -88,6 +88,14 @@ describe("access", () => {
     await expectRefusal(code, () => send("PUT", "src/files", write, headers));
   });
 
+  it.each([
+    ["ssh -L", { host: "localhost:8000", origin: "http://localhost:8000" }],
+    ["IPv6", { host: "[::1]:8000", origin: "http://[::1]:8000" }],
+    ["a proxy that keeps https", { host: "localhost:5173", origin: "https://localhost:5173" }],
+  ])("accepts a write through %s", async (_, headers) => {
+    expect(await send("PUT", "src/files", write, headers)).toMatchObject({ status: 200 });
+  });
+
   it("refuses a write without an origin", () =>
     expectRefusal("wrong-origin", () => send("PUT", "src/files", write, { origin: undefined })));
 

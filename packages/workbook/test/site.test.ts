@@ -1,20 +1,22 @@
 /** The built course site, as an installed course serves it. */
 
 import { rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { createTempFolder, getPage } from "@workbook/test-kit";
 import { expect, it, onTestFinished } from "vitest";
 import { startOnFreePort } from "../src/ports.ts";
-import { serveBuiltSite } from "../src/site/server.ts";
+import { listen } from "../src/serving/loopback.ts";
+import { serveBuiltFiles } from "../src/site/built-files.ts";
 
 it("responds to an unknown URL with the site's own 404 page", async () => {
   const folder = createTempFolder("built-");
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "index.html"), "home");
+  writeFileSync(join(folder, "index.html"), "</head>home");
   writeFileSync(join(folder, "404.html"), "redirects");
-  const site = await startOnFreePort([], (port) => serveBuiltSite(folder, port, "course=mine"));
+  const site = await startOnFreePort([], (port) => listen(createServer(serveBuiltFiles(folder, "mine")), port));
   onTestFinished(() => site.close());
   const get = (path: string) => getPage(`${site.url}${path}`);
-  expect(await get("")).toEqual([200, "home"]);
+  expect(await get("")).toEqual([200, "<script>mine</script></head>home"]);
   expect(await get("api/moved.html")).toEqual([404, "redirects"]);
 });

@@ -2,7 +2,7 @@
  * Vitest as a learner's first command: its watch mode starts, and untouched exercises cost no search.
  *
  * @module-tag thorough
- * @module-tag hidden
+ * @module-tag course
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds } from "@workbook/grading";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import WebSocket from "ws";
 import { root } from "../src/installation.ts";
 import { type CourseForm, copyCourse, runNode } from "./course-copy.ts";
 
@@ -45,7 +46,7 @@ describe("in an installed course", { tags: "release" }, () => testIn("an install
 function testIn(form: CourseForm): void {
   let home: string;
   beforeAll(() => {
-    home = copyCourse(form);
+    home = copyCourse(form, ["00", "01", "03"]);
   });
   const at = (id: string, path = "") => join(home, "exercises", id, path);
   const inCourse = (id: string, path: string) =>
@@ -115,6 +116,24 @@ function testIn(form: CourseForm): void {
 
     expect(await watch(join(home, folder), "exercises/00")()).toMatch(/Tests {2}4 skipped/);
     expect(readFileSync(at(warmUp, "src/shop.ts"), "utf8")).toContain(name);
+  });
+
+  it("a plain UI can rerun tests, but neither saves files nor serves them", async () => {
+    const out = await watch(at(warmUp), "--ui", "--open=false", "--api.host=127.0.0.1")();
+    const url = new URL(/(?<=Vitest UI: )\S+/.exec(out)![0]);
+    expect((await fetch(new URL(`/exercises/${warmUp}/src/shop.ts`, url))).status).toBe(404);
+
+    const [, token] = /VITEST_API_TOKEN = "(.+?)"/.exec(await (await fetch(url)).text())!;
+    const socket = new WebSocket(`ws://${url.host}/__vitest_api__?token=${token}`);
+    let answers = "";
+    socket.on("message", (data) => (answers += data));
+    await once(socket, "open");
+
+    // A call in the UI's own encoding, in which each value is an index into the list.
+    socket.send(JSON.stringify([{ m: "1", a: "2", i: "3", t: "4" }, "getConfig", [], "id", "q"]));
+    while (!answers.includes("allowWrite")) await once(socket, "message");
+    socket.terminate();
+    expect(answers).toContain('{"allowExec":true,"allowWrite":false}');
   });
 
   it("watch mode starts although a file is saved while the projects load", async () => {

@@ -147,7 +147,8 @@ describe("when the system has no file watchers left", () => {
     child.stderr?.on("data", (text: Buffer) => {
       complaints += text.toString();
     });
-    await untilSaid(/http[\s\S]*http/);
+    await untilSaid(/http[\s\S]*http.*\n/);
+    for (const url of out.match(/http\S+/g)!) expect((await fetch(url)).status).toBe(200);
     expect(complaints).toBe("");
     child.kill("SIGINT");
   });

@@ -8,7 +8,8 @@ import type { GradeSettings } from "@workbook/grading";
 import { exerciseIds } from "@workbook/grading/course";
 import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
 import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
-import { learnerFolder, root, version } from "../installation.ts";
+import { learnerFolder, root } from "../installation.ts";
+import { ownWorkSettings } from "../own-work-settings.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";
 import { scorePlugin } from "./score-plugin.ts";
@@ -17,12 +18,6 @@ import { defineWatch } from "./watch-plugin.ts";
 
 /** True once {@link defineCourse} has checked the starters, so that its projects needn't each check them again. */
 let isWholeCourse = false;
-
-/** The settings that grade the learner's `src/` of these exercises. */
-export function ownWorkSettings(ids: readonly string[]): GradeSettings {
-  const targets = Object.fromEntries(ids.map((id) => [id, [{ target: { kind: "submission" } as const }]]));
-  return { root, version, executor: "in-process", targets };
-}
 
 /** The configuration of one exercise. It works by itself, and as a project of {@link defineCourse}. */
 export function defineExercise(id: string): ViteUserConfig {

@@ -10,7 +10,9 @@ import type { Trace } from "@workbook/harness";
 import type { TestCase, Vitest } from "vitest/node";
 
 /** The path of the pages of failing runs, to be followed by a run's token. */
-export const runPagesPath = "/__workbook__/run/";
+export function toRunPagesPath(apiToken: string): string {
+  return `/__workbook__/${apiToken}/run/`;
+}
 
 /** Asks for a picture that fits below the banner's text, in a window of 1280×720. */
 export const overviewQuery = "overview";
@@ -23,7 +25,7 @@ export function identifyRun({ trace, exercise, id, steps }: RequirementRecord): 
 
 /** Serves a failing run: as an SVG picture for an `<img>`, or as an HTML page if the browser opens the same URL. */
 export async function serveRunPage(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const [token = "", query] = request.url!.slice(runPagesPath.length).split("?");
+  const [token = "", query] = request.url!.slice(toRunPagesPath(vitest.config.api.token).length).split("?");
   const test = await findTest(vitest, token);
   const record = test?.meta().requirement;
   if (!test || !record?.run) return void response.writeHead(404).end("This run is out of date. Run the test again.");

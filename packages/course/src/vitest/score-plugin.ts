@@ -4,7 +4,7 @@
  */
 import type { Plugin } from "vitest/config";
 import type { Vitest } from "vitest/node";
-import { findUiOrigin, runPagesPath, serveRunPage } from "./run-pages.ts";
+import { findUiOrigin, serveRunPage, toRunPagesPath } from "./run-pages.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { bannerPath, serveBanner } from "./ui-banner.ts";
 import { patchUiPage } from "./ui-page.ts";
@@ -21,27 +21,38 @@ export function scorePlugin(): Plugin {
       if (instances.has(vitest.vite.middlewares)) return;
       instances.set(vitest.vite.middlewares, vitest);
       vitest.config.reporters.push(new Scoreboard(vitest), { onTestRunStart: () => provideRunPages(vitest) });
+
+      // Anyone on this machine can open a plain `vitest --ui`. Setting `api` in the configuration would open a port.
+      vitest.config.api.allowWrite = false;
     },
     configureServer({ middlewares }) {
       middlewares.use((request, response, next) => {
         const vitest = instances.get(middlewares);
         const path = request.url?.split("?")[0] ?? "";
         if (!vitest) return next();
+
+        const { api, uiBase } = vitest.config;
         if (path === bannerPath) return void serveBanner(vitest, request, response).catch(next);
-        if (path.startsWith(runPagesPath)) return void serveRunPage(vitest, request, response).catch(next);
-        if (path === vitest.config.uiBase) patchUiPage(response);
-        next();
+        if (path.startsWith(toRunPagesPath(api.token))) return void serveRunPage(vitest, request, response).catch(next);
+        if (path === uiBase) patchUiPage(response);
+
+        // Vite's own routes would serve any file of the course, or open it in an editor.
+        const isUiFile = path.startsWith(uiBase) && /^[\w./-]*$/.test(path) && !path.includes("..");
+        if (isUiFile || path === "/__vitest_attachment__") next();
+        else response.writeHead(404).end();
       });
     },
   };
 }
 
-/** Tells the workers the URL of the run pages. The port is only known once the UI listens. */
+/** Tells the workers the URL of the run pages, unless the settings have one. It's only known once the UI listens. */
 function provideRunPages(vitest: Vitest): void {
   const origin = findUiOrigin(vitest);
   if (origin === undefined) return;
+
+  const runsAt = origin + toRunPagesPath(vitest.config.api.token);
   for (const project of vitest.projects) {
     const { grade } = project.getProvidedContext();
-    if (grade) project.provide("grade", { ...grade, runsAt: origin + runPagesPath });
+    if (grade) project.provide("grade", { runsAt, ...grade });
   }
 }

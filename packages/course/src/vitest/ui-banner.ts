@@ -11,7 +11,7 @@ import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
-import { identifyRun, overviewQuery, runPagesPath } from "./run-pages.ts";
+import { identifyRun, overviewQuery, toRunPagesPath } from "./run-pages.ts";
 import { advise, describeCause, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
 /** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
@@ -107,7 +107,7 @@ function describeFile(module: TestModule | undefined): Banner {
   if (!score) return { tone, lines: [`${passedCount} of ${states.length} tests passed`] };
 
   const { next, failure } = readFeedback(score.records, score.target);
-  const picture = next === "fix" ? findPicture(failure?.record) : undefined;
+  const picture = next === "fix" ? findPicture(module, failure?.record) : undefined;
   return { tone, lines: [describeScore(score), ...advise(score)], picture };
 }
 
@@ -115,7 +115,7 @@ function describeTest(test: TestCase): Banner {
   const result = test.result();
   const record = test.meta().requirement;
   const scores = hasEnded(test.module) ? tallyScores([test.module]).map(describeScore) : [];
-  const picture = findPicture(record);
+  const picture = findPicture(test.module, record);
 
   switch (result.state) {
     case "passed":
@@ -135,9 +135,11 @@ function explainRun(record: RequirementRecord): string[] {
   return [record.message, ...describeCause(explain(readLesson(root, record.exercise), record))];
 }
 
-function findPicture(record: RequirementRecord | undefined): Banner["picture"] {
+function findPicture({ project }: TestModule, record: RequirementRecord | undefined): Banner["picture"] {
   if (!record?.run) return undefined;
-  return { url: `${runPagesPath}${identifyRun(record)}?${overviewQuery}`, description: record.message };
+
+  const pages = toRunPagesPath(project.vitest.config.api.token);
+  return { url: `${pages}${identifyRun(record)}?${overviewQuery}`, description: record.message };
 }
 
 function hasEnded(module: TestModule): boolean {

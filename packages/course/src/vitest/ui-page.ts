@@ -59,7 +59,8 @@ async function refresh() {
   if (asked !== shownFor) show({ tone: "neutral", lines: ["…"] });
   shownFor = asked;
   const offline = { tone: "neutral", lines: ["Vitest has stopped, so these results may be out of date."] };
-  const content = await fetch("${bannerPath}?" + asked).then((response) => response.json()).catch(() => offline);
+  const url = "${bannerPath}?token=" + window.VITEST_API_TOKEN + "&" + asked;
+  const content = await fetch(url).then((response) => response.json()).catch(() => offline);
   if (asked === query()) show(content);
 }
 new MutationObserver(() => {

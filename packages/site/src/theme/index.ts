@@ -2,9 +2,19 @@
 import type { Theme } from "vitepress";
 import { useData, useRoute } from "vitepress";
 import theme from "vitepress/theme-without-fonts";
-import { type Component, defineAsyncComponent, defineComponent, h, onMounted, ref } from "vue";
+import {
+  type Component,
+  computed,
+  defineAsyncComponent,
+  defineComponent,
+  h,
+  onMounted,
+  onUnmounted,
+  ref,
+  watch,
+} from "vue";
 import { claimKey } from "../workbench/disk/access-key.ts";
-import { applyLayout, splitViewFailed } from "../workbench/lesson/lesson-view.ts";
+import { applyLayout, opensInSplitView, splitViewFailed } from "../workbench/lesson/lesson-view.ts";
 import { LessonWorkbench, LoadFailed } from "../workbench/lesson/lesson-workbench.ts";
 import { loadChunk } from "../workbench/page/lazy-load.ts";
 import { openLinkedSections, printWholePages, SectionFilter } from "./collapsible.ts";
@@ -34,13 +44,15 @@ function lazyComponent(name: string, load: () => Promise<{ default: Component }>
 }
 
 /** If the split view can't be loaded, the page falls back to the lesson's text. */
-const SplitView = defineAsyncComponent(() =>
-  loadChunk("steps", () => import("../workbench/lesson/split-view.vue")).catch((error) => {
-    splitViewFailed.value = true;
-    applyLayout(false);
-    throw error;
-  }),
-);
+const SplitView = defineAsyncComponent({
+  loadingComponent: () => h("p", { class: "loading-lesson", role: "status" }, "Loading the lesson…"),
+  loader: () =>
+    loadChunk("steps", () => import("../workbench/lesson/split-view.vue")).catch((error) => {
+      splitViewFailed.value = true;
+      applyLayout(false);
+      throw error;
+    }),
+});
 
 /** Mounts the split view on lesson pages, in the browser only. */
 const SplitViewSlot = defineComponent(() => {
@@ -49,10 +61,19 @@ const SplitViewSlot = defineComponent(() => {
   onMounted(() => {
     isMounted.value = true;
   });
-  return () => {
-    const [, exercise] = /\/exercises\/(\d\d-[^/]+)\/$/.exec(route.path) ?? [];
-    return isMounted.value && exercise ? h(SplitView, { exercise, key: exercise }) : null;
+
+  // After a link from another page, the text would otherwise show until the split view has loaded and replaces it.
+  const exercise = computed(() => /\/exercises\/(\d\d-[^/]+)\/$/.exec(route.path)?.[1]);
+  const hideText = () => {
+    const isLesson = exercise.value !== undefined && location.protocol !== "file:";
+    applyLayout(isLesson && !splitViewFailed.value && opensInSplitView(location.hash.slice(1)));
   };
+  watch(exercise, hideText, { flush: "post" });
+  onMounted(hideText);
+  onUnmounted(() => applyLayout(false));
+
+  return () =>
+    isMounted.value && exercise.value ? h(SplitView, { exercise: exercise.value, key: exercise.value }) : null;
 });
 
 /** VitePress hides its own footer on pages with a sidebar. */

@@ -164,6 +164,6 @@ function sumPoints(items: readonly { readonly points: number }[]): number {
 async function fetchDashboardProgress(): Promise<readonly Progress[]> {
   if (!findDashboard()) return [];
   const request = fetch(withBase("/progress.json"));
-  // The cookie may outlive the dashboard.
+  // The page may outlive the dashboard.
   return request.then((response) => (response.ok ? response.json() : [])).catch(() => []);
 }

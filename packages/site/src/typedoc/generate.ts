@@ -1,7 +1,7 @@
 /** Generates docs/api with TypeDoc, and records which sources it was generated from. */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { promisify, stripVTControlCharacters } from "node:util";
@@ -42,6 +42,7 @@ export function fingerprintSources(root: string): string {
 export async function generateReference(root: string, signal = new AbortController().signal): Promise<void> {
   const sources = fingerprintSources(root);
   if (readStamp(root) === sources) return;
+  rmSync(join(root, stampPath), { force: true });
 
   // TypeDoc's `bin` only forks this file, which would then survive the signal.
   const cli = join(dirname(createRequire(import.meta.url).resolve("typedoc/package.json")), "dist", "cli.js");

@@ -1,8 +1,8 @@
 /**
- * `npm start` generates the API reference on demand. The course is a copy of the tracked files, so it has no docs/api.
+ * `npm start` builds the site and its API reference once. The course is a copy of the tracked files, so it has neither.
  *
  * @module-tag release
- * @module-tag repository
+ * @module-tag pages
  */
 
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
@@ -15,6 +15,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
 import { linkPackages } from "./class-site.ts";
 import { launch, recordOutput } from "./evidence.ts";
+import { reservePort } from "./learner-terminal.ts";
 import { longWait } from "./waits.ts";
 
 const course = createTempFolder("api-on-demand-");
@@ -23,12 +24,12 @@ let browser: Browser;
 let page: Page;
 let site: string;
 
-beforeAll(async () => {
-  const files = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" }).split("\0").filter(Boolean);
-  for (const file of files) cpSync(join(root, file), join(course, file));
-  linkPackages(course);
+async function startDashboard(): Promise<void> {
   const args = ["packages/launcher/src/run-source.js", "packages/workbook/src/main.ts", "start"];
-  dashboard = recordOutput(spawn(process.execPath, args, { cwd: course, stdio: ["ignore", "pipe", "pipe"] }));
+  // Linux schedules a detached process as a group of its own, so other tests can't starve the low-priority build.
+  dashboard = recordOutput(
+    spawn(process.execPath, args, { cwd: course, detached: true, stdio: ["ignore", "pipe", "pipe"] }),
+  );
   site = await new Promise((resolve, reject) => {
     let output = "";
     dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
@@ -37,6 +38,18 @@ beforeAll(async () => {
       if (url) resolve(new URL("/", url).href);
     });
   });
+}
+
+async function stopDashboard(): Promise<void> {
+  if (dashboard?.kill()) await new Promise((resolve) => dashboard.once("exit", resolve));
+}
+
+beforeAll(async () => {
+  const files = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" }).split("\0").filter(Boolean);
+  for (const file of files) cpSync(join(root, file), join(course, file));
+  linkPackages(course);
+  await reservePort(course);
+  await startDashboard();
   browser = await launch();
   page = await browser.newPage();
   // Any page of this server may have to wait for TypeDoc or for a restart.
@@ -45,7 +58,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await browser?.close();
-  if (dashboard?.kill()) await new Promise((resolve) => dashboard.once("exit", resolve));
+  await stopDashboard();
   rmSync(course, { recursive: true, force: true });
 });
 
@@ -55,8 +68,14 @@ test("a lesson's link generates the reference and opens it, with its sidebar and
   await link.waitFor();
   expect(existsSync(join(course, "docs", "api"))).toBe(false);
   await link.click();
-  await page.getByRole("heading", { name: "Generating the API reference" }).waitFor();
+  await page.getByRole("heading", { name: "Building the API reference" }).waitFor();
   expect(await findA11yViolations(page)).toEqual([]);
+
+  // Stop the first build halfway.
+  await expect.poll(() => existsSync(join(course, "docs", "api", ".sources")), longWait).toBe(true);
+  await stopDashboard();
+  await startDashboard();
+
   await page.locator("#uses-ctx-log-force").waitFor({ state: "attached" });
   await page.locator(".VPSidebar").getByRole("link", { name: "API reference" }).click();
   await page.getByRole("heading", { level: 2, name: "Checking your own protocol" }).first().waitFor();
@@ -65,6 +84,12 @@ test("a lesson's link generates the reference and opens it, with its sidebar and
   expect(await page.locator(".result").first().getAttribute("href")).toBe("/api/harness/context.html#sleep");
   expect((await fetch(`${site}api/`)).status).toBe(200);
   expect(await (await fetch(`${site}progress.json`)).json()).toBeInstanceOf(Array);
+});
+
+test("a later start serves that build at once", async () => {
+  await stopDashboard();
+  await startDashboard();
+  expect((await page.goto(`${site}api/`))?.status()).toBe(200);
 });
 
 test("a change in the sources generates it again, and an undescribed parameter is reported", async () => {

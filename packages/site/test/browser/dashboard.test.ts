@@ -10,16 +10,17 @@ import { runSource } from "@workbook/launcher";
 import { root } from "@workbook/workbook";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { launch, recordOutput } from "./evidence.ts";
+import { recordOutput } from "./evidence.ts";
 import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
+import { visitSite } from "./whole-site.ts";
 
 let browser: Browser;
 let dashboard: ChildProcess;
 let output = "";
+visitSite((visit) => ({ browser } = visit));
 
 beforeAll(async () => {
-  browser = await launch();
   const main = join("packages", "workbook", "src", "main.ts");
   dashboard = recordOutput(
     spawn(process.execPath, [runSource, main, "start"], {
@@ -36,8 +37,7 @@ beforeAll(async () => {
   });
 });
 
-afterAll(async () => {
-  await browser.close();
+afterAll(() => {
   dashboard.kill("SIGKILL");
 });
 
@@ -55,6 +55,11 @@ describe("the dashboard", () => {
     await page.getByText(words).first().waitFor(longWait);
     expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
     await page.close();
+  });
+
+  it("serves what npm run docs has built, including the API reference", async () => {
+    const answer = await fetch(new URL("/api/", findUrl("Course site")), { headers: { accept: "text/html" } });
+    expect(await answer.text()).toContain("Checking your own protocol");
   });
 
   it("tells the site's pages how far the learner has come in the terminal", async () => {

@@ -1,14 +1,18 @@
 /** One learner with an editor, a terminal and a browser, all on the same files. Each test continues the one before. */
+
+import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { basename, join } from "node:path";
+import { pipeline } from "node:stream";
 import { todoAdvice } from "@workbook/grading/feedback";
 import { git } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { CourseForm } from "@workbook/workbook/internal/test/course-copy";
 import { strFromU8, unzipSync } from "fflate";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { copyCourseWithSite, LearnerTerminal } from "./learner-terminal.ts";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { copyCourseWithSite, LearnerTerminal, reservePort } from "./learner-terminal.ts";
 import { openFileMenu, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { longWait } from "./waits.ts";
@@ -57,6 +61,7 @@ async function run(command: string): Promise<string> {
 function setUp(form: CourseForm): void {
   beforeAll(async () => {
     home = copyCourseWithSite(form);
+    await reservePort(home);
     await startDashboard();
     page = await browser.newPage({ viewport });
   });
@@ -193,6 +198,61 @@ function testReleasedStorage(): void {
   });
 }
 
+function testUnsavedEdits(): void {
+  it("offers the unsaved edits of version 0.4.0, which may be a namesake's, and writes them only if asked", async () => {
+    const stored = JSON.parse(readFileSync(new URL("../released/storage-9a58857e.json", import.meta.url), "utf8"));
+    const scope = `:/${encodeURIComponent(basename(home))}:`;
+    const items = Object.entries<string>(stored).map(([name, value]) => ({ name: name.replace(":/p:", scope), value }));
+    const outbox = items.find(({ name }) => name.includes(":outbox:"))!;
+    const storageState = { cookies: [], origins: [{ origin: new URL(link).origin, localStorage: items }] };
+
+    await page.close();
+    saveInEditor(starter);
+    page = await browser.newPage({ viewport, storageState });
+    await page.goto(lessonUrl() + new URL(link).search, longWait);
+    await find("This browser has a draft").waitFor(longWait);
+    expect(readDisk()).toBe(starter);
+
+    await press("Import the draft");
+    for (const { path, text } of JSON.parse(outbox.value).edits)
+      await expect.poll(() => readDisk(`src/${path}`)).toBe(text);
+    expect(await page.evaluate((name) => localStorage.getItem(name), outbox.name)).toBe(outbox.value);
+
+    await page.close();
+    saveInEditor(readFileSync(join(root, exercise, "starter", "customer.ts"), "utf8"), "src/customer.ts");
+  });
+}
+
+function testOtherWaysIn(): void {
+  it("saves through a forwarded port", async () => {
+    const { port, search } = new URL(link);
+    const tunnel = createServer((client) => pipeline(client, connect(Number(port), "127.0.0.1"), client, () => {}));
+    await once(tunnel.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void tunnel.close());
+
+    saveInEditor(buggy);
+    page = await browser.newPage({ viewport });
+    await page.goto(`http://127.0.0.1:${(tunnel.address() as AddressInfo).port}/${exercise}/${search}`);
+    await editInPage("forgets the order", fix);
+    await expect.poll(readDisk).toBe(withLine(fix));
+  });
+
+  it("keeps another editor's save when the learner presses Ctrl+Z, and leaves the cursor in place", async () => {
+    await page.goto(lessonUrl() + new URL(link).search);
+    await editInPage("shipped.add", `${fix} // here`);
+    await page.keyboard.press("ArrowLeft");
+    await expect.poll(readDisk).toContain("// here");
+    await see("Saved in src/ on disk");
+
+    const save = (line: string) => `// above\n${withLine(line)}// below\n`;
+    saveInEditor(save(`${fix} // here`));
+    await page.locator(".cm-line", { hasText: "// above" }).waitFor();
+    await page.keyboard.press("Control+z");
+    await page.keyboard.type("!");
+    await expect.poll(readDisk).toBe(save(`${fix} // here!`));
+  });
+}
+
 function testReplacedFiles(): void {
   it("follows a reset, a checkpoint and a Git checkout", async () => {
     await run("npm run reset -- 00");
@@ -205,6 +265,8 @@ function testReplacedFiles(): void {
     git(folder, "add", "src");
     rmSync(join(folder, "src"), { recursive: true });
     await seeGrade(/^0 of 100/);
+    await see("Your files are gone");
+    await dashboard.waitFor(/src no longer has/);
     git(folder, "checkout", "src");
     await seeGrade("100 of 100");
   });
@@ -272,6 +334,8 @@ describe.runIf(process.platform === "linux")("the local site (needs Linux)", () 
     testGuidance();
     testAccidents();
     testReleasedStorage();
+    testUnsavedEdits();
+    testOtherWaysIn();
   });
 
   describe("of a clone", { tags: "release" }, () => {
@@ -280,6 +344,8 @@ describe.runIf(process.platform === "linux")("the local site (needs Linux)", () 
     testGuidance();
     testAccidents();
     testReleasedStorage();
+    testUnsavedEdits();
+    testOtherWaysIn();
     testReplacedFiles();
     testOtherFiles();
   });

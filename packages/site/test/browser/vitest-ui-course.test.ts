@@ -1,8 +1,4 @@
-/**
- * A learner takes the warm-up in the Vitest UI of `npm start`.
- *
- * @module-tag repository
- */
+/** A learner takes the warm-up in the Vitest UI of `npm start`. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -26,7 +22,7 @@ beforeAll(async () => {
   const packages = join(home, "node_modules", "distributed-transactions-workbook", "packages");
   dashboard = recordOutput(spawn(process.execPath, [join(packages, "launcher", "bin.cjs"), "start"], { cwd: home }));
   browser = await launch();
-  for (let said = ""; url === undefined; url = /http\S+__vitest__\//.exec(said)?.[0])
+  for (let said = ""; url === undefined; url = /http\S+__vitest__\/\S+/.exec(said)?.[0])
     said += String(await once(dashboard.stdout!, "data"));
 });
 

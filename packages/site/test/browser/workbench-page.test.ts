@@ -94,8 +94,9 @@ describe("the workbench on a lesson's page", () => {
 
   it("offers the files of another course on the host, and says where the work is if the dashboard's port has changed", async () => {
     const context = await browser.newContext();
-    const { port } = new URL(site.at("/"));
-    await context.addCookies([{ name: `workbook-${port}`, value: "5173/spring", url: site.at("/") }]);
+    await context.addInitScript(
+      'window.workbookDashboard = { course: "spring-1", formerName: "spring", takenPort: 5173 }',
+    );
     await context.addInitScript((line) => {
       const draft = { files: { "shop.ts": line }, basis: { "starter/shop.ts": "old" } };
       localStorage.setItem("workbook:/autumn:00-warm-up", JSON.stringify(draft));

@@ -34,10 +34,11 @@ async function pageOf(course: string): Promise<Page> {
   return page;
 }
 
-/** Opens such a page as the dashboard of a course in this folder serves it. */
-async function pageOfDesk(folder: string): Promise<Page> {
-  await context.addCookies([{ name: "workbook-5173", value: `5173/${folder}`, url: "http://localhost:5173" }]);
-  return pageOf("/");
+/** Opens such a page as the dashboard of the course with this id serves it. */
+async function pageOfDesk(course: string): Promise<Page> {
+  const page = await pageOf("/");
+  await page.evaluate(`window.workbookDashboard = { course: "${course}", formerName: "workbook" }`);
+  return page;
 }
 
 /** The text of the shop's file. */
@@ -80,6 +81,12 @@ it.each([
   expect(elsewhere).toEqual([[expect.stringContaining("autumn"), "autumn"]]);
   await writeOn(spring, "spring");
   expect(await shopOn(await open(one))).toBe("autumn");
+});
+
+it("a course with an id keeps the files that were stored under its folder's name", async () => {
+  const page = await pageOfDesk("autumn");
+  await store(page, `workbook:/workbook:${exercise}`, { files: { "shop.ts": "earlier" }, basis: {} });
+  expect(await shopOn(page)).toBe("earlier");
 });
 
 it("files stored without a course's name are used until the course has its own, and starting over doesn't bring them back", async () => {

@@ -42,7 +42,7 @@ async function runPart(root: string, run: SuiteRun): Promise<void> {
     await runVitest(root, { projects: [gradersProject(root)], tag: toTagFilter(part), bails, signal }, onGroup);
   };
 
-  // Both of these start dashboards, and a browser test expects its port to be free again when it restarts one.
+  // Browser suites replace the built site and the API reference, which the other suites here may read.
   const testServers = async () => {
     if (hasChromium()) await runTasks("browser:");
     await runTasks("test:repository");

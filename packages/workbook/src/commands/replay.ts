@@ -262,6 +262,7 @@ async function waitForDebugger(): Promise<void> {
   process.stderr.write(
     "Attach a debugger: in VS Code start “Attach to a replay”, in Chromium open chrome://inspect. Ctrl-C stops.\n",
   );
+  process.stderr.write("Until then, anyone who is logged in to this machine can attach too, and run code as you.\n");
   inspector.open(await getPort({ port: inspectorPorts }), "127.0.0.1", true);
 }
 

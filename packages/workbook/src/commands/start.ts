@@ -1,4 +1,6 @@
 /** `start`: opens the dashboard, and starts the course site and the Vitest UI. */
+import { ownWorkSettings } from "@workbook/course/internal/own-work-settings";
+import { describeVanishedWork } from "@workbook/course/internal/update/vanished-work";
 import { exerciseIds } from "@workbook/grading/course";
 import { Command } from "commander";
 import { type ServerName, Servers } from "../dashboard/servers.ts";
@@ -7,7 +9,7 @@ import { root } from "../installation.ts";
 import type { RunningSite } from "../ports.ts";
 import { closeAndExit, onFirstSignal, waitForSignal } from "../shutdown.ts";
 import { startSiteWithKey } from "../site/server.ts";
-import type { RunningUi } from "../vitest/ui-server.ts";
+import { type RunningUi, startUi } from "../vitest/ui-server.ts";
 
 export function startCommand(): Command {
   return new Command("start")
@@ -18,12 +20,12 @@ export function startCommand(): Command {
 }
 
 async function start(): Promise<void> {
-  const { startUi } = await import("../vitest/ui-server.ts");
-  const { ownWorkSettings } = await import("@workbook/course/internal/vitest/config");
-
   const isTerminal = process.stdout.isTTY && process.stdin.isTTY;
   const servers = new Servers();
   if (!isTerminal) servers.onChange = (name, state) => process.stdout.write(`${name}: ${state}\n`);
+
+  const vanishedWork = describeVanishedWork(root);
+  if (vanishedWork && !isTerminal) process.stderr.write(`${vanishedWork}\n`);
 
   const ui = startUi(ownWorkSettings(exerciseIds(root)), true);
   ui.then(
@@ -73,9 +75,4 @@ async function openDashboard(servers: Servers): Promise<void> {
   // Imported lazily, because it is only needed on a terminal.
   const { runDashboard } = await import("../dashboard/dashboard.ts");
   await runDashboard(servers, stop.signal);
-
-  // The UI's Vitest shares this process, and sets its exit code for a run that fails, or that quitting cuts short.
-  process.once("exit", () => {
-    if (!stop.signal.aborted) process.exitCode = 0;
-  });
 }

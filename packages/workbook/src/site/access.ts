@@ -6,14 +6,14 @@
  * into serving arbitrary files, it can't leak a key. Old hashes are kept, so a key from an earlier start stays valid.
  */
 import { createHash, randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { stateFolder } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { Refusal } from "./protocol.ts";
 
-const loopbackNames = new Set(["127.0.0.1", "localhost"]);
+const loopbackNames = new Set(["127.0.0.1", "localhost", "[::1]"]);
 
 /** This process's own keys work even if their files can't be written, or are deleted. */
 const ownKeyFiles = new Set<string>();
@@ -32,13 +32,25 @@ export function createKey(root: string): string {
   return key;
 }
 
+export function revokeKeys(root: string): void {
+  rmSync(join(stateFolder(root), "site-keys"), { recursive: true, force: true });
+}
+
 /** @throws Refusal for a request from another site's page, even if that site's name resolves to this machine */
 export function checkSameOrigin({ method, headers: { host = "", origin } }: IncomingMessage): void {
   if (!loopbackNames.has(host.replace(/:\d+$/, ""))) throw new Refusal("wrong-host");
 
   // Browsers send no `Origin` header with a same-origin GET.
   const isPlainRead = method === "GET" && origin === undefined;
-  if (!isPlainRead && origin !== `http://${host}`) throw new Refusal("wrong-origin");
+  if (!isPlainRead && !isOwnOrigin(origin ?? "", host)) throw new Refusal("wrong-origin");
+}
+
+/** A proxy that rewrites both headers to localhost may keep its `https`, or spell the two names differently. */
+function isOwnOrigin(origin: string, host: string): boolean {
+  if (!URL.canParse(origin)) return false;
+
+  const { hostname, port } = new URL(origin);
+  return loopbackNames.has(hostname) && port === new URL(`http://${host}`).port;
 }
 
 /** @throws Refusal unless the request has a key from one of this course's links */

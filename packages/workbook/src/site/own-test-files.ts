@@ -15,7 +15,7 @@ export function listOwnTestFiles(root: string, id: string): string[] {
 }
 
 /** By path below the exercise's folder. */
-function findCourseFiles(root: string, id: string): Set<string> {
+export function findCourseFiles(root: string, id: string): Set<string> {
   const folder = join(root, "exercises", id);
   const readPart = (part: string) =>
     [...readSourceBytes(join(folder, part))].map(([path, bytes]) => [`${part}/${path}`, bytes] as const);

@@ -11,6 +11,16 @@ export const workPath = "/__work/";
 /** The query parameter of the dashboard's link. A page sends its value back as a bearer token. */
 export const keyParameter = "key";
 
+/** What the dashboard tells each page that it serves, in the global variable `workbookDashboard`. */
+export interface Dashboard {
+  /** The course's id, which scopes the browser's storage. */
+  readonly course: string;
+  /** The URL-encoded name of the course's folder, which scoped the storage up to version 0.4.0. */
+  readonly formerName: string;
+  /** The site's usual port, if another program has it. */
+  readonly takenPort?: number | undefined;
+}
+
 export const maxFileBytes = 256 * 1024;
 export const maxFiles = 200;
 

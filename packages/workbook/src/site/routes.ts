@@ -45,7 +45,7 @@ export class LocalRoutes {
     this.root = root;
   }
 
-  /** A middleware, for Vite's server and for ours. */
+  /** A middleware. */
   readonly handle = (request: IncomingMessage, response: ServerResponse, next: () => void): void => {
     const [path = ""] = (request.url ?? "").split("?");
     if (path !== progressPath && !path.startsWith(workPath)) return next();

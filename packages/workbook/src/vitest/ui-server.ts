@@ -1,18 +1,27 @@
-/** The Vitest UI for the exercises: it runs requirements on demand and shows their diagrams. */
-import { PassThrough } from "node:stream";
-import { defineGrade } from "@workbook/course/internal/vitest/config";
+/** The port of the Vitest UI. It starts Vitest when the page is opened, and again if Vitest has crashed. */
+import { randomBytes } from "node:crypto";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { fileURLToPath } from "node:url";
 import type { GradeSettings } from "@workbook/grading";
-import { keepCtrlC } from "@workbook/grading/run";
-import { createVitest, type Vitest } from "vitest/node";
-import { pollEvery } from "../polling.ts";
 import { startOnFreePort, uiPorts } from "../ports.ts";
 import { print } from "../print.ts";
-import { closeAndExit, dummyStdin, waitForSignal } from "../shutdown.ts";
+import { Child } from "../serving/child.ts";
+import { forward, forwardSocket, listen, loopback, pathOf } from "../serving/loopback.ts";
+import { send, waitFor } from "../serving/waiting.ts";
+import { closeAndExit, waitForSignal } from "../shutdown.ts";
+import { requireKey, uiBase } from "./ui-access.ts";
+import type { StartedUi, UiOptions } from "./ui-process.ts";
 
-const base = "/__vitest__/";
+const program = fileURLToPath(new URL("ui-process.ts", import.meta.url));
+const waitTexts = {
+  title: "Starting Vitest…",
+  explanation: "This takes a few seconds, and then the page opens by itself.",
+  failureTitle: "Vitest didn't start",
+};
 
 /** A running UI. */
 export interface RunningUi {
+  /** The UI's page, with the key that it requires. */
   readonly url: string;
   /** Returns the URL of an exercise's page. Opening the page runs the requirements, unless they have run already. */
   run(exercise: string): Promise<string>;
@@ -23,56 +32,52 @@ export interface RunningUi {
 /**
  * Starts the UI on a free port of this machine.
  *
- * @param runsOnDemand true to run nothing until the user opens an exercise or saves its code; otherwise all
- * requirements run at once
+ * @param runsOnDemand true to start nothing until the page is opened, and to run an exercise only when the user opens
+ * it or saves its code; otherwise all requirements run at once
  */
 export function startUi(settings: GradeSettings, runsOnDemand: boolean): Promise<RunningUi> {
-  return startOnFreePort(uiPorts, (port) => startUiAt(port, settings, runsOnDemand));
-}
-
-async function startUiAt(port: number, settings: GradeSettings, runsOnDemand: boolean): Promise<RunningUi> {
-  const origin = `http://127.0.0.1:${port}`;
-  const onVitestInit = keepCtrlC();
-  const { test, server, ...vite } = defineGrade(settings);
-  const vitest = await createVitest(
-    "test",
-    {
-      ...test,
-      config: false,
-      watch: true,
-      ui: true,
-      uiBase: base,
-      open: false,
-      api: { host: "127.0.0.1", port, strictPort: true },
-      reporters: [{ onInit: onVitestInit }],
-    },
-    { ...vite, server: { watch: { ...server?.watch, ...pollEvery(300) } }, logLevel: "silent", clearScreen: false },
-    // The terminal belongs to the command that started the UI.
-    { stdin: dummyStdin, stdout: new PassThrough().resume() },
+  // With a longer key, the dashboard's line with the link wouldn't fit 80 columns.
+  const key = randomBytes(14).toString("hex");
+  return startOnFreePort(uiPorts, (port) =>
+    startAt(port, { settings, runsOnDemand, key, origin: `http://${loopback}:${port}` }),
   );
-
-  // The page shows results and errors as they arrive.
-  if (runsOnDemand) await listWithoutRunning(vitest);
-  else vitest.start().catch(() => {});
-
-  const url = origin + base;
-  const run = async (exercise: string) => {
-    const files = await vitest.globTestSpecifications();
-    const first = files.find(({ moduleId }) => moduleId.endsWith(`/exercises/${exercise}/test/visible.test.ts`));
-    return first ? `${url}#/?file=${first.taskId}` : url;
-  };
-  return { url, run, close: () => vitest.close() };
 }
 
-/**
- * Lists all test files as skipped. Vitest's option `standalone` would do that too, but its page forgets all results on
- * a reload.
- */
-async function listWithoutRunning(vitest: Vitest): Promise<void> {
-  await vitest.standalone();
-  const files = (await vitest.globTestSpecifications()).map(({ moduleId }) => moduleId);
-  vitest.state.clearFiles(vitest.getRootProject(), files);
-  for (const file of [...vitest.state.filesMap.values()].flat()) Object.assign(file, { local: false, mode: "skip" });
+async function startAt(port: number, options: UiOptions): Promise<RunningUi> {
+  const page = `${uiBase}?key=${options.key}`;
+  let vitest: Child<StartedUi> | undefined;
+
+  const server = createServer(async (request, response) => {
+    if (pathOf(request) === uiBase && !vitest?.isRunning) vitest = new Child(program, options);
+    if (!vitest?.isRunning) return send(response, 503, "text/plain", "Vitest isn't running. Reload its page.");
+
+    const { result } = vitest;
+    if (await waitFor(result, waitTexts, request, response)) respond(await result, page, request, response);
+  });
+  server.on("upgrade", (request, socket) => {
+    const target = vitest?.isRunning ? vitest.result.then((started) => started.port) : undefined;
+    void forwardSocket(request, socket, target);
+  });
+
+  requireKey(server, options.key);
+  const listener = await listen(server, port);
+  if (!options.runsOnDemand) vitest = new Child(program, options);
+
+  const url = options.origin + page;
+  const close = async () => {
+    await listener.close();
+    await vitest?.stop();
+  };
+  return { url, run: async (exercise) => `${url}&exercise=${exercise}`, close };
+}
+
+/** Only Vitest knows the id of an exercise's page, so a link has the exercise's own id, and is redirected. */
+function respond({ port, fileIds }: StartedUi, page: string, request: IncomingMessage, response: ServerResponse): void {
+  const exercise = new URLSearchParams(request.url?.split("?")[1]).get("exercise");
+  const [, id] = fileIds.find(([path]) => path.endsWith(`/exercises/${exercise}/test/visible.test.ts`)) ?? [];
+
+  if (id === undefined) forward(request, response, port);
+  else response.writeHead(302, { location: `${page}#/?file=${id}` }).end();
 }
 
 /** Shows the requirements of a grade in the UI, until the user quits. */

@@ -6,9 +6,10 @@ import { type BundleMap, decodeLineMap } from "@workbook/compiler/browser";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { findPractice } from "@workbook/course/internal/practice";
 import { readExercise, readHints } from "@workbook/grading";
-import { countCheckpoints, type Files, readCheckpoints } from "@workbook/grading/checkpoints";
+import { countCheckpoints } from "@workbook/grading/checkpoints";
 import { readLesson, readRelease, readSources, readTracks, versionOf } from "@workbook/grading/course";
 import { hashVisibleRequirements, withEditionFormat } from "@workbook/grading/edition";
+import { isCourseFile } from "@workbook/grading/report-text";
 import { type BuildOptions, build } from "esbuild";
 import { packageNames } from "../grader-worker/package-names.ts";
 import type { WorkbenchExercise } from "../messages.ts";
@@ -17,9 +18,9 @@ import { readOuterModules } from "./outer-modules.ts";
 /** Includes every requirement that this edition has. A class's edition has no hidden ones. */
 export async function buildWorkbenchExercise(root: string, id: string): Promise<WorkbenchExercise> {
   const folder = join(root, "exercises", id);
-  const tests = ["test", "grading"].flatMap((part) =>
-    listTestFiles(join(folder, part)).map((name) => `exercises/${id}/${part}/${name}`),
-  );
+  const tests = ["test", "grading"]
+    .flatMap((part) => listTestFiles(join(folder, part)).map((name) => `exercises/${id}/${part}/${name}`))
+    .filter((path) => isCourseFile(root, join(root, path)));
   const { steps = [], citations, guarantees, hiddenPoints, deliverAfterRestart } = readExercise(root, id);
 
   return {
@@ -56,11 +57,6 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
 export function readReference(root: string, id: string): Readonly<Record<string, string>> | undefined {
   const folder = join(root, "solutions", id, "src");
   return existsSync(folder) ? readSources(folder) : undefined;
-}
-
-/** The starter and the checkpoints; `undefined` if the exercise or this edition has none. */
-export function readAnyCheckpoints(root: string, id: string): Files[] | undefined {
-  return countCheckpoints(root, id) > 0 ? readCheckpoints(root, id) : undefined;
 }
 
 function listTestFiles(folder: string): string[] {

@@ -1,10 +1,11 @@
 /** Packages what a page needs to grade a learner's own tests. It is loaded only when the learner writes tests. */
 import { basename, join } from "node:path";
+import { readCurrentRecord } from "@workbook/course/internal/update/record";
 import { asSubmission, openBlackBox, readBlackBoxes, readMutants, readVariants } from "@workbook/grading";
 import { readSources } from "@workbook/grading/course";
 import { ownTests } from "@workbook/grading/run";
 import { firstTest } from "@workbook/workbook";
-import { listOwnTestFiles } from "@workbook/workbook/internal/site/own-test-files";
+import { findCourseFiles, listOwnTestFiles } from "@workbook/workbook/internal/site/own-test-files";
 import type { KitProtocol, TestsKit } from "../messages.ts";
 import { bundleForGrader, readReference } from "./exercise.ts";
 
@@ -14,10 +15,7 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
   if (protocols.length === 0) return undefined;
 
   const folder = join(root, "exercises", id);
-  const learnerTests = [...ownTests(root, id).map((file) => basename(file)), ...listOwnTestFiles(root, id)];
-  const courseFiles = Object.entries(readSources(join(folder, "test"))).filter(
-    ([path]) => !learnerTests.includes(path),
-  );
+  const courseFiles = readCourseTests(root, id);
 
   const names = [
     ...Object.keys(readSources(join(folder, "given"))).map((path) => `#given/${path}`),
@@ -28,6 +26,21 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
 
   const reference = readReference(root, id) ?? {};
   return { first: firstTest(root, id), beside: Object.fromEntries(courseFiles), library, reference, protocols };
+}
+
+/** The files of `test/` that aren't a learner's. */
+function readCourseTests(root: string, id: string): [path: string, text: string][] {
+  const folder = `exercises/${id}/test`;
+  const learnerTests = [...ownTests(root, id).map((file) => basename(file)), ...listOwnTestFiles(root, id)];
+  const files = Object.entries(readSources(join(root, folder))).filter(([path]) => !learnerTests.includes(path));
+
+  const isForDashboard = process.env["SITE_MODE"] !== undefined;
+  if (!isForDashboard) return files;
+
+  // On a learner's machine, a file that no test imports is theirs too, unless it came with their edition.
+  const imported = findCourseFiles(root, id);
+  const received = readCurrentRecord(root)?.files;
+  return files.filter(([path]) => imported.has(`test/${path}`) || received?.has(`${folder}/${path}`));
 }
 
 /**

@@ -10,11 +10,18 @@ const storageName = "access-key";
 /** The link's key, if the browser couldn't store it. */
 let unstoredKey: string | undefined;
 let claim: Promise<void> | undefined;
+let hadKey = false;
+
+/** True if the learner has reason to expect their files on disk, even if another program has answered their link. */
+export function expectsDisk(): boolean {
+  return hadKey || findDashboard() !== undefined;
+}
 
 /** Moves the key from the URL to the storage, so that it doesn't end up in a bookmark or a screenshot. */
 export function claimKey(): void {
   const url = new URL(location.href);
   const key = url.searchParams.get(keyParameter);
+  hadKey = key !== null;
   if (key === null || !/^\w+$/.test(key) || !findDashboard()) return;
 
   url.searchParams.delete(keyParameter);

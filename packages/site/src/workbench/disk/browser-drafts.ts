@@ -4,12 +4,13 @@
  */
 import { type Files, fingerprint, readDraft, readOtherCoursesDrafts } from "../files/drafts.ts";
 import { readStored, writeStored } from "../page/storage.ts";
+import { readForeignEdits } from "./outbox.ts";
 
-/** The drafts that the learner hasn't decided on, of this course and of others on this host. */
+/** The drafts and unsaved edits that the learner hasn't decided on, of this course and of others on this host. */
 export function listDraftsToImport(name: string): Files[] {
   const settled = readSettled(name);
   const drafts = [readDraft(name), ...readOtherCoursesDrafts(name).values()].flatMap((draft) => draft?.files ?? []);
-  return drafts.filter((files) => !settled.includes(identify(files)));
+  return [...drafts, ...readForeignEdits(name)].filter((files) => !settled.includes(identify(files)));
 }
 
 /** Stops offering a draft, unless it changes. */

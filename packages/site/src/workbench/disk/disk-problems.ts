@@ -6,9 +6,10 @@ export function describeDiskProblem(error: Error): string {
 
   const { code, detail } = error;
   switch (code) {
-    case "wrong-key":
     case "wrong-host":
     case "wrong-origin":
+      return "The dashboard saves only through localhost. Forward its port, as `ssh -L` does, and open the link there.";
+    case "wrong-key":
       return "The dashboard doesn't recognize this browser. Open the link that `npm start` shows.";
     case "disk-full":
       return "The disk is full. Free some space.";

@@ -4,7 +4,7 @@
  */
 import type { Backup, FileWrite } from "@workbook/workbook/internal/site/protocol";
 import { computed, shallowRef } from "vue";
-import { listStoredNames, readStored, removeStored, writeStored } from "../page/storage.ts";
+import { listOwnNames, readForeignValues, readStored, removeStored, writeStored } from "../page/storage.ts";
 
 export interface Edit extends FileWrite {
   /** The text that was last sent, but not yet confirmed. If the disk has it, that's our own write, not a conflict. */
@@ -16,6 +16,15 @@ interface Contents {
   /** The versions to keep before any edit is written. */
   readonly backups: readonly Backup[];
   readonly resetsStep: boolean;
+}
+
+/** The edited files of outboxes that may be meant for another folder. Only the learner can tell. */
+export function readForeignEdits(name: string): Map<string, string>[] {
+  return readForeignValues(`${name}:outbox:`).flatMap((stored) => {
+    const { edits } = (stored ?? {}) as Partial<Contents>;
+    if (!Array.isArray(edits)) return [];
+    return new Map<string, string>(edits.filter(({ text }) => text !== null).map(({ path, text }) => [path, text]));
+  });
 }
 
 export class Outbox {
@@ -34,7 +43,7 @@ export class Outbox {
   constructor(name: string) {
     const prefix = `${name}:outbox:`;
     this.storageName = prefix + crypto.randomUUID();
-    this.leftovers = listStoredNames().filter((stored) => stored.startsWith(prefix));
+    this.leftovers = listOwnNames().filter((stored) => stored.startsWith(prefix));
   }
 
   get hasLeftovers(): boolean {

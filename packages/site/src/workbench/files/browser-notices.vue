@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** What the learner must know about files in the browser's storage: a changed course, and work elsewhere. */
+
+import { expectsDisk } from "../disk/access-key.ts";
 import { describeDiskProblem } from "../disk/disk-problems.ts";
-import { findDashboard } from "../page/storage.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { BrowserStore } from "./browser-store.ts";
 import { describeCourseChanges } from "./course-changes.ts";
@@ -10,7 +11,7 @@ import { readOtherCoursesDrafts } from "./drafts.ts";
 const { store } = defineProps<{ store: BrowserStore; isStarter: boolean; isExperiment: boolean }>();
 const { courseChanges, refusal } = store;
 const otherCoursesDrafts = readOtherCoursesDrafts(store.name);
-const isLocal = findDashboard() !== undefined;
+const isLocal = expectsDisk();
 </script>
 
 <template>

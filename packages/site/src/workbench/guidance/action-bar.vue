@@ -63,7 +63,7 @@ const standing = computed((): { text: string; kind?: "passes" | "fails" } | unde
 
 <template>
   <div class="bar">
-    <progress v-if="loading" :value="loading.loadedBytes" :max="loading.totalBytes" aria-label="Downloading the checker" />
+    <progress v-if="loading?.totalBytes" :value="loading.loadedBytes" :max="loading.totalBytes" aria-label="Downloading the checker" />
     <progress v-else-if="isGrading && isReady" :value="byId.size" :max="requirements.length || 1" aria-label="Requirements checked" />
     <div class="status">
       <template v-if="!atTests">

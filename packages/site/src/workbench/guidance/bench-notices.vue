@@ -18,9 +18,8 @@ defineEmits<{ go: [place: SourceLocation] }>();
 const { files, tests, experiment, problem, compileError, isOutdated } = bench;
 const browserStores = [files.store, tests?.files.store].filter((store) => store instanceof BrowserStore);
 const saveError = computed(() => browserStores.find((store) => store.saveError.value)?.saveError.value);
-const dashboard = findDashboard();
 /** The dashboard's usual port, if it was taken. Storage is per origin, so the learner's files are still there. */
-const preferredPort = dashboard?.port === location.port ? undefined : dashboard?.port;
+const preferredPort = findDashboard()?.takenPort;
 </script>
 
 <template>

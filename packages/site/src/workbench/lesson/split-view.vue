@@ -48,12 +48,15 @@ const loadFailed = ref(false);
 const isLoading = ref(false);
 /** Where the code lives, if that's on disk. */
 const folder = ref<string>();
+/** The dashboard's lessons wait until it's known whether they open with the editor, which moves everything else. */
+const hasLayout = ref(findDashboard() === undefined);
+let reopening: Promise<void> | undefined;
 const tabBeforeReload = recallTab();
 const listeners = new AbortController();
 const writeAction = computed(
   (): Action => ({
     kind: isLoading.value ? "wait" : "go",
-    label: isLoading.value ? "Loading…" : "Write it here",
+    label: isLoading.value ? "Loading the editor…" : "Write it here",
     run: write,
   }),
 );
@@ -77,8 +80,13 @@ onMounted(async () => {
   addEventListener("pagehide", () => rememberTab(tab.value), listeners);
 
   const isStarted = wasEditorOpen(exercise) || readStored(`${exercise}:grade`) !== undefined;
-  if ((isSplitView.value && isStarted) || wasReloadedFor(`${exercise}:task`)) void reopen();
-  if (findDashboard()) await followFolder();
+  if ((isSplitView.value && isStarted) || wasReloadedFor(`${exercise}:task`)) reopening = reopen();
+  try {
+    if (findDashboard()) await followFolder();
+    await reopening;
+  } finally {
+    hasLayout.value = true;
+  }
 });
 onBeforeUnmount(() => {
   listeners.abort();
@@ -92,13 +100,13 @@ watch(
   },
   { immediate: true, flush: "post" },
 );
-watch([anchor, isSplitView], reveal, { flush: "post" });
+watch([anchor, isSplitView, hasLayout], reveal, { flush: "post" });
 
 /** Opens the page's editor as soon as the exercise's folder on disk has work in it, such as a save from an IDE. */
 async function followFolder(): Promise<void> {
   const { watchForWork } = await import("../files/open-store.ts");
   const onWork = () => {
-    if (isSplitView.value && !bench.value) void reopen();
+    if (isSplitView.value && !bench.value) reopening ??= reopen();
   };
   folder.value = await watchForWork(exercise, onWork, listeners.signal);
 }
@@ -179,7 +187,8 @@ function onClick(event: MouseEvent): void {
 </script>
 
 <template>
-  <div v-if="lessonPart" v-show="isSplitView" ref="root" class="split lesson vp-raw" :class="[`at-${tab}`, { editing: bench }]" @click="onClick">
+  <p v-if="!hasLayout" class="loading-lesson" role="status">Opening your files…</p>
+  <div v-else-if="lessonPart" v-show="isSplitView" ref="root" class="split lesson vp-raw" :class="[`at-${tab}`, { editing: bench }]" @click="onClick">
     <LessonHeader :panes="panes" :exercise="exercise" />
     <LessonTabs :panes="panes" />
     <div id="lesson-pane" :key="lessonPart.anchors[0]" class="pane" role="tabpanel" aria-label="Lesson" tabindex="0">

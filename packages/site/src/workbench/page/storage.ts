@@ -5,6 +5,7 @@
  * Older and newer versions of the site read the same values, so a value in a new format needs a new name.
  */
 /// <reference types="vite/client" />
+import type { Dashboard } from "@workbook/workbook/internal/site/protocol";
 
 /** Keys are `workbook:COURSE:NAME`, because one host can serve several courses. */
 const keyPrefix = "workbook:";
@@ -18,31 +19,29 @@ export const progressEvent = "workbook:progress";
 export type StorageFailure = "full" | "forbidden";
 
 /** The learner's local dashboard, if it serves this page. */
-interface Dashboard {
-  /** The name of the course's folder, URL-encoded. */
-  readonly folder: string;
-  /** The port that it prefers. */
-  readonly port: string;
-}
-
-/** Reads the dashboard's cookie. Cookies are shared between the ports of a host, so its name includes the port. */
 export function findDashboard(): Dashboard | undefined {
-  const match = new RegExp(`(?:^|; )workbook-${location.port}=(\\d+)/([^;]*)`).exec(document.cookie);
-  return match ? { port: match[1]!, folder: match[2]! } : undefined;
+  return (globalThis as { workbookDashboard?: Dashboard }).workbookDashboard;
 }
 
-/**
- * A course is identified by its site's base path. All dashboards use the same path, so they add the course's folder.
- */
+/** A course is identified by its site's base path. All dashboards use the same path, so they add the course's id. */
 function toKey(name: string): string {
-  return `${keyPrefix}${import.meta.env.BASE_URL}${findDashboard()?.folder ?? ""}:${name}`;
+  return `${keyPrefix}${import.meta.env.BASE_URL}${findDashboard()?.course ?? ""}:${name}`;
+}
+
+/** Where earlier versions stored a value: under the name of the course's folder, and before that without a course. */
+function toFormerKeys(name: string): string[] {
+  const dashboard = findDashboard();
+  return [...(dashboard ? [`${keyPrefix}/${dashboard.formerName}:${name}`] : []), keyPrefix + name];
+}
+
+function readFirst(keys: readonly string[]): string | null {
+  return keys.map((key) => localStorage.getItem(key)).find((text) => text !== null) ?? null;
 }
 
 /** The stored value, or `undefined`. Text that isn't JSON is returned as it is. */
 export function readStored(name: string): unknown {
   try {
-    // Fall back to the legacy key, which has no course.
-    return parseValue(localStorage.getItem(toKey(name)) ?? localStorage.getItem(keyPrefix + name));
+    return parseValue(readFirst([toKey(name), ...toFormerKeys(name)]));
   } catch {
     return undefined;
   }
@@ -53,14 +52,32 @@ export function readFromOtherCourses(name: string): ReadonlyMap<string, unknown>
   const courses = listKeys().flatMap((key) =>
     key.endsWith(`:${name}`) ? key.slice(keyPrefix.length, -name.length - 1) : [],
   );
-  const others = courses.filter((course) => course.startsWith("/") && `${keyPrefix}${course}:${name}` !== toKey(name));
+  const ownKeys = [toKey(name), ...toFormerKeys(name)];
+  const others = courses.filter(
+    (course) => course.startsWith("/") && !ownKeys.includes(`${keyPrefix}${course}:${name}`),
+  );
   return new Map(others.map((course) => [course, parseValue(localStorage.getItem(`${keyPrefix}${course}:${name}`))]));
 }
 
 /** The names of this course's values. */
 export function listStoredNames(): readonly string[] {
-  const names = listKeys().map((key) => key.slice((key.startsWith(toKey("")) ? toKey("") : keyPrefix).length));
+  const names = [toKey(""), ...toFormerKeys("")].flatMap(listNamesBelow);
   return [...new Set(names)].filter((name) => !name.startsWith("/"));
+}
+
+/** The names of the values that are certainly this course's. One under a former key may be a namesake's. */
+export function listOwnNames(): readonly string[] {
+  return listNamesBelow(toKey(""));
+}
+
+/** The values of other courses, and those under former keys, whose names start with a prefix. */
+export function readForeignValues(prefix: string): unknown[] {
+  const keys = listKeys().filter((key) => key.includes(`:${prefix}`) && !key.startsWith(toKey("")));
+  return keys.map((key) => parseValue(localStorage.getItem(key)));
+}
+
+function listNamesBelow(scope: string): string[] {
+  return listKeys().flatMap((key) => (key.startsWith(scope) ? key.slice(scope.length) : []));
 }
 
 /**
@@ -83,7 +100,7 @@ export function writeStored(name: string, value: unknown): StorageFailure | unde
 export function removeStored(name: string): void {
   try {
     // Other courses may still need a legacy value, so mask it with `null` instead of deleting it.
-    if (localStorage.getItem(keyPrefix + name) === null) localStorage.removeItem(toKey(name));
+    if (readFirst(toFormerKeys(name)) === null) localStorage.removeItem(toKey(name));
     else writeStored(name, null);
     dispatchEvent(new Event(changeEvent));
   } catch {
@@ -94,7 +111,7 @@ export function removeStored(name: string): void {
 /** Listens for changes that other tabs make to a value, until the signal aborts. */
 export function watchOtherTabs(name: string, onChange: () => void, signal: AbortSignal): void {
   const listener = ({ key }: StorageEvent) => {
-    if (key === toKey(name) || key === keyPrefix + name) onChange();
+    if (key === toKey(name) || toFormerKeys(name).includes(key ?? "")) onChange();
   };
   addEventListener("storage", listener, { signal });
 }

@@ -14,6 +14,7 @@ export function summarizeGrade(bench: Workbench): string {
 /** Gives the download's size but not its progress, so that a screen reader announces it only once. */
 function describeLoading({ loading }: Workbench): string {
   if (!loading.value) return "Loading the checker…";
+  if (loading.value.totalBytes === 0) return "Compiling the checker…";
   return `Downloading the checker (${Math.ceil(loading.value.totalBytes / 1e6)} MB)…`;
 }
 

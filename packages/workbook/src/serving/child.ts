@@ -1,0 +1,77 @@
+/**
+ * Runs Vite or Vitest in a child process, where neither its errors nor its memory can burden the dashboard. Options and
+ * results go over IPC, because other users can read a command line. The child exits when that channel closes, so it
+ * doesn't outlive a parent that is killed.
+ */
+import { type ChildProcess, fork } from "node:child_process";
+import { once } from "node:events";
+import { constants, setPriority } from "node:os";
+import { stripVTControlCharacters } from "node:util";
+import { runSource } from "@workbook/launcher";
+import { closeAndExit } from "../shutdown.ts";
+
+const maxErrorLength = 4_000;
+
+export class Child<Result> {
+  /** Rejects with the child's error output if it ends without a result. */
+  readonly result: Promise<Result>;
+  private readonly process: ChildProcess;
+  private readonly exited: Promise<unknown>;
+
+  /** @param program a TypeScript file that calls {@link runAsChild} */
+  constructor(program: string, options: object) {
+    const child = fork(runSource, [program], { execArgv: [], stdio: ["ignore", "ignore", "pipe", "ipc"] });
+    this.process = child;
+    this.exited = once(child, "exit").catch(() => {});
+
+    let errors = "";
+    child.stderr?.setEncoding("utf8").on("data", (text) => {
+      errors = (errors + text).slice(-maxErrorLength);
+    });
+
+    this.result = new Promise((resolve, reject) => {
+      child.once("message", (message: { result: Result }) => resolve(message.result));
+      child.on("error", reject);
+      child.stderr?.once("close", () =>
+        reject(new Error(stripVTControlCharacters(errors).trim() || "It was stopped.")),
+      );
+    });
+    // Nobody may be waiting for it.
+    this.result.catch(() => {});
+    child.send(options);
+  }
+
+  get isRunning(): boolean {
+    return this.process.connected;
+  }
+
+  /** Call this right away: on Linux, it affects only the threads that the child starts afterwards. */
+  lowerPriority(): void {
+    try {
+      if (this.process.pid) setPriority(this.process.pid, constants.priority.PRIORITY_LOW);
+    } catch {
+      // The work is still worth doing.
+    }
+  }
+
+  async stop(): Promise<void> {
+    if (this.isRunning) this.process.disconnect();
+    await this.exited;
+  }
+}
+
+/** The child's side: runs `start` with the parent's options, reports its result, and stays until the parent is done. */
+export async function runAsChild<Options>(
+  start: (options: Options) => Promise<unknown>,
+  close: () => Promise<void> = async () => {},
+): Promise<void> {
+  if (!process.connected) process.exit();
+  process.once("disconnect", () => closeAndExit(close()));
+
+  try {
+    const [options] = await once(process, "message");
+    process.send?.({ result: await start(options) });
+  } catch (error) {
+    process.stderr.write(`${error instanceof Error ? error.message : error}\n`, () => process.exit(1));
+  }
+}

@@ -1,0 +1,69 @@
+/** What a browser shows while a server or a build isn't ready, and if it fails. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { setImmediate } from "node:timers/promises";
+
+export interface WaitTexts {
+  readonly title: string;
+  readonly explanation: string;
+  readonly failureTitle: string;
+}
+
+/** True if a browser is going to show the response as a page. */
+export function isNavigation({ headers }: IncomingMessage): boolean {
+  return headers.accept?.includes("text/html") === true;
+}
+
+/** True if VitePress's router imports a page to follow a link, on a development server or in a built site. */
+export function isPageImport({ url = "" }: IncomingMessage): boolean {
+  return /\.md(\?(import&)?t=|\.[\w-]+\.js$)/.test(url);
+}
+
+/** Answers the import of a page. The router has already changed the URL, so this makes it an ordinary navigation. */
+export function sendReload(response: ServerResponse): void {
+  send(response, 200, "text/javascript", "await new Promise(() => location.reload());");
+}
+
+/**
+ * Holds a request until the work is done. A navigation gets a page that says what it's waiting for instead.
+ * @returns true if the work has succeeded, and the caller has yet to respond
+ */
+export async function waitFor(
+  work: Promise<unknown>,
+  texts: WaitTexts,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<boolean> {
+  try {
+    const done = work.then(() => true);
+    if (await (isNavigation(request) ? Promise.race([done, setImmediate(false)]) : done)) return true;
+
+    const body = `<progress aria-label="Working"></progress><p>${texts.explanation}</p><script>${waitScript}</script>`;
+    send(response, 202, "text/html", renderPage(texts.title, body));
+  } catch (error) {
+    const text = (error as Error).message.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+    const body = `<pre style="white-space: pre-wrap">${text}</pre><p>Reload the page to try again.</p>`;
+    send(response, 500, "text/html", renderPage(texts.failureTitle, body));
+  }
+  return false;
+}
+
+/** A long poll: this request isn't a navigation, so the server holds it. */
+const waitScript = `const wait = () => fetch(location.href).then(async (response) => {
+  if (response.status === 500) document.documentElement.innerHTML = await response.text();
+  else location.reload();
+}, () => {
+  document.querySelector("p").textContent = "The server isn't responding. If you've stopped it, start it again.";
+  setTimeout(wait, 1000);
+});
+wait();`;
+
+function renderPage(title: string, body: string): string {
+  return `<!doctype html><html lang="en"><title>${title}</title><link rel="icon" href="data:,">
+    <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+    <main style="font: 16px/1.6 system-ui, sans-serif; max-width: 40rem; margin: 20vh auto 0; padding: 0 24px">
+    <h1 style="line-height: 1.2">${title}</h1>${body}</main></html>`;
+}
+
+export function send(response: ServerResponse, status: number, type: string, body: string): void {
+  response.writeHead(status, { "content-type": `${type}; charset=utf-8`, "cache-control": "no-store" }).end(body);
+}
