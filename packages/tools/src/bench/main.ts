@@ -17,6 +17,7 @@ npm run bench -- --peer spin
 npm run bench -- --grades [--variants] [NN...]
 npm run bench -- --saves [NN...]
 npm run bench -- --page [NN...]
+npm run bench -- --start
 npm run bench -- --class [STUDENTS...]
 
   --only PATTERN  only rows whose name matches this regular expression
@@ -26,6 +27,7 @@ npm run bench -- --class [STUDENTS...]
   --variants      with --grades: include the alternative correct solutions
   --saves         time watch mode from a save to the first and last verdicts, for 01 or the given exercises
   --page          compare grading in the browser with the command line, for all or the given exercises; needs Chromium
+  --start         time npm start until the warm-up's editor, in a fresh clone and again later; needs Linux and Chromium
   --class         time collect, report and export on synthetic classes of 300, 1,000 and 3,000 students, or the given sizes
   --help          show this help
 
@@ -41,17 +43,18 @@ const { values, positionals } = parseArgs({
     variants: { type: "boolean", default: false },
     saves: { type: "boolean" },
     page: { type: "boolean" },
+    start: { type: "boolean" },
     class: { type: "boolean" },
     help: { type: "boolean" },
   },
 });
 
 async function runBenchmark(): Promise<void> {
-  const { only = "", json, peer, grades, saves, page, class: classes } = values;
-  const modeCount = [peer, grades, saves, page, classes].filter((option) => option !== undefined).length;
+  const { only = "", json, peer, grades, saves, page, start, class: classes } = values;
+  const modeCount = [peer, grades, saves, page, start, classes].filter((option) => option !== undefined).length;
   if (modeCount > 1 || (modeCount > 0 && (only || json !== undefined)))
     throw new Error(
-      "--peer, --grades, --saves, --page and --class can't be combined with other options; see --help for usage",
+      "--peer, --grades, --saves, --page, --start and --class can't be combined with other options; see --help for usage",
     );
   if (values.variants && !grades) throw new Error("--variants requires --grades");
   if (positionals.length > 0 && !grades && !saves && !page && !classes)
@@ -63,6 +66,7 @@ async function runBenchmark(): Promise<void> {
   if (classes) return timeClasses(positionals);
   // The browser's driver takes a while to load.
   if (page) return (await import("./page.ts")).compareWithPage(positionals);
+  if (start) return (await import("./start.ts")).timeStarts();
   if (peer !== "spin") throw new Error(`--peer ${peer}: the only peer is spin`);
   return compareWithSpin();
 }
