@@ -6,6 +6,7 @@ import { exerciseIds, versionOf } from "@workbook/grading/course";
 import { findUpstream, tryGit } from "../update/git.ts";
 import { saveOriginal } from "../update/original-starter.ts";
 import { isStarted } from "../update/starters.ts";
+import { restoreVanishedFiles } from "../update/vanished-work.ts";
 
 /** Recovers the starters that the learner began with, from the last 0.1.0 commit that this clone had checked out. */
 export function recoverOriginalStarters(root: string): void {
@@ -21,6 +22,9 @@ export function recoverOriginalStarters(root: string): void {
     const paths = tryGit(root, "ls-tree", "-r", "-z", "--name-only", folder)?.match(/[^\0]+/g) ?? [];
     const files = paths.map((path) => [path, tryGit(root, "cat-file", "blob", `${folder}/${path}`) ?? ""]);
     if (files.length > 0) saveOriginal(root, id, { files: Object.fromEntries(files) });
+
+    // If that release tracked `src/`, the pull has removed the files that the learner hadn't edited.
+    restoreVanishedFiles(root, id);
   }
 }
 

@@ -14,6 +14,7 @@ import { root } from "../../src/installation.ts";
 import { readyCourse } from "../../src/ready-course.ts";
 import { hashFiles, listCourseFiles } from "../../src/update/files.ts";
 import { isReady } from "../../src/update/is-ready.ts";
+import { originalsFolder } from "../../src/update/original-starter.ts";
 import { exerciseFiles, exercises, first, type Texts, unpack, workOn } from "./small-course.ts";
 
 const [exercise, other] = exercises as [string, string];
@@ -197,7 +198,9 @@ describe("a clone of a version that tracked src/", () => {
     ["committed work, merged", commit, ["--no-rebase", "--no-edit"]],
     ["committed work, rebased", commit, ["--rebase"]],
   ])("keeps %s, and the next command helps resolve the conflict", (_, prepare, options) => {
-    const { origin, folder } = cloneOf({ ...first, ...brought });
+    const { origin, folder } = cloneOf({ ...first, ...brought, "package.json": '{ "version": "0.1.0" }' });
+    // Those versions kept no copies of the starters.
+    rmSync(originalsFolder(folder), { recursive: true });
     writeFiles(folder, work);
     prepare(folder);
     git(origin, "rm", "--quiet", "-r", ...exercises.map((id) => `exercises/${id}/src`));
@@ -215,6 +218,7 @@ describe("a clone of a version that tracked src/", () => {
     for (const command of commands) git(folder, ...command.split(" "));
     expect(git(folder, "ls-files", "--unmerged")).toBe("");
     expect(workOn(folder, exercises)).toMatchObject({ ...work, [src("node.ts", other)]: `// write ${other}\n` });
+    expect(workOn(folder, [exercise])).toHaveProperty([src("log.ts")]);
     change(origin, { "README.md": "a better course\n" });
     git(folder, "pull", "--quiet", ...options);
     expect(workOn(folder, [exercise])).toMatchObject(work);
