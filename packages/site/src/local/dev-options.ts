@@ -3,13 +3,22 @@ import type { Plugin } from "vitepress";
 
 /** The libraries that pages import. With this list, Vite needn't scan the site for them, or reload a page for one. */
 const libraries = [
-  ...["autocomplete", "commands", "lang-javascript", "language", "lint", "state", "view"].map(
-    (name) => `@codemirror/${name}`,
-  ),
-  ...["@lezer/highlight", "codemirror", "diff", "fflate", "fflate/browser", "zod"],
+  "@codemirror/autocomplete",
+  "@codemirror/commands",
+  "@codemirror/lang-javascript",
+  "@codemirror/language",
+  "@codemirror/lint",
+  "@codemirror/state",
+  "@codemirror/view",
+  "@lezer/highlight",
+  "codemirror",
+  "diff",
+  "fflate",
+  "fflate/browser",
+  "zod",
 ];
 
-/** The course's packages that pages import. Served one by one, they would be half of a lesson's 600 modules. */
+/** The course's packages that pages import. Served one by one, they would add hundreds of requests to a lesson. */
 const packages = [
   "adversary",
   "adversary/internal",

@@ -44,6 +44,8 @@ function hashContents(contents: string | Buffer): string {
   return createHash("sha256").update(contents).digest("hex").slice(0, 16);
 }
 
+const singleFiles = ["README.md", "package.json", "package-lock.json", "tsconfig.base.json", "exercises/README.md"];
+
 /** What an editor leaves beside a file that it has open, and Vite beside its configuration. */
 const temporaryFile = /\/[.#][^/]*$|~$|\.timestamp-/;
 const generatedPage = /^docs\/(api|instructor-site)\//;
@@ -65,11 +67,9 @@ function listSources(root: string): string[] {
     .filter((entry) => entry.isDirectory() && entry.name !== "tools")
     .map(({ name }) => `packages/${name}`);
 
-  const paths = [
-    ...["README.md", "package.json", "package-lock.json", "tsconfig.base.json", "exercises/README.md"],
-    ...["docs", "solutions", ...packages.map((folder) => `${folder}/src`)].flatMap(listBelow),
-    ...packages.map((folder) => `${folder}/package.json`),
-    ...exerciseFiles,
-  ];
+  const folders = ["docs", "solutions", ...packages.map((folder) => `${folder}/src`)];
+  const manifests = packages.map((folder) => `${folder}/package.json`);
+
+  const paths = [...singleFiles, ...folders.flatMap(listBelow), ...manifests, ...exerciseFiles];
   return paths.filter((path) => !temporaryFile.test(path) && !generatedPage.test(path)).sort();
 }

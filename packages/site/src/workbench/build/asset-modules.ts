@@ -1,4 +1,4 @@
-/** Which assets each `virtual:workbench/*` module has. Listing them is cheap, and builds none of them. */
+/** Which assets each `virtual:workbench/*` module has. Except for the hunts, listing them builds nothing. */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
