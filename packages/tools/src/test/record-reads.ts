@@ -4,7 +4,7 @@
  */
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll } from "vitest";
 
@@ -29,5 +29,14 @@ syncBuiltinESMExports();
 afterAll(({}, { meta }) => {
   fs.readFileSync = readFileSync;
   syncBuiltinESMExports();
-  meta.reads = [...reads];
+  meta.reads = [...reads].flatMap((file) => [file, ...listBuildInputs(file)]);
 });
+
+/**
+ * The sources of a cached build, if the file is its entry. Only the first test that needs a build reads them, so
+ * without these the result would depend on the order of the suites.
+ */
+function listBuildInputs(file: string): string[] {
+  const isEntry = file.includes(join(".cache", "workbook")) && file.endsWith(".json") && fs.existsSync(file);
+  return isEntry ? (JSON.parse(readFileSync(file, "utf8")).inputs ?? []) : [];
+}
