@@ -9,7 +9,7 @@
 
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
 import { inProcessExecutor, isSame, LocalState, type Plain, Sandbox } from "@workbook/harness";
-import { keepKeyOrder } from "@workbook/harness/internal";
+import { awaits, keepKeyOrder } from "@workbook/harness/internal";
 import { nodeHostEnvironment } from "@workbook/sandbox/node-host";
 import { CannotCheckError, throwIfRefused } from "./cannot-check.ts";
 import { createInvoker } from "./client-protocol.ts";
@@ -126,7 +126,7 @@ function evaluateOriginal(
       if (isForDelay) guessingNodes?.add(ctx.id);
       return value;
     };
-    const constants = { now: () => guess(0, limits?.stillClock), random: () => guess(ctx.random(), true) };
+    const constants = { now: () => guess(0, limits?.stillClock), random: () => guess(awaits.unused(ctx.random), true) };
     return guessingNodes ? { ...ctx, ...constants } : ctx;
   };
 

@@ -2,7 +2,7 @@
 import { parse } from "acorn";
 import { analyze } from "eslint-scope";
 import { expect, it } from "vitest";
-import { findLimits } from "../src/analysis/counter-saturation.ts";
+import { findLimits } from "../src/analysis/limits.ts";
 import { SyntaxIndex } from "../src/analysis/syntax-index.ts";
 
 const given = "const stamp = (ctx) => ({ issued: ctx.now(), isLong: [].length > 99, pause: ctx.sleep(77) });";

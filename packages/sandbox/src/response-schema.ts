@@ -60,6 +60,7 @@ const pathEntrySchema = z.strictObject({
 const resultSchema = z.strictObject({
   effects: z.array(effectSchema),
   fields: z.string(),
+  pending: z.number().nonnegative().optional(),
   effective: z.strictObject({ fields: z.string(), readsClock: z.boolean() }).optional(),
   mergeable: z.boolean(),
   identity: z.string().optional(),

@@ -90,7 +90,7 @@ export async function compileCluster(origin: ClusterOrigin, isSearch: boolean): 
 
   const tick = chooseTickName(bundledCode);
   const visit = (node: AnyNode) => watchNode(node, () => true, !isSearch);
-  const result = instrument({ code: bundledCode, visit, program, map, tick, pausable: false, hasUnseenReaders: true });
+  const result = instrument({ code: bundledCode, visit, program, map, tick, pausable: false });
 
   const globals = new Set(scopes.globalScope!.through.map(({ identifier }) => identifier.name));
   const builtIns = [...globals].filter(isWatched);

@@ -113,6 +113,12 @@ const table: Record<string, string | [top: string, body: string]> = {
   "value that decides whether a log line throws": start(
     "this.order = ASK ? {} : null; WAIT; try { console.log(this.order.id); } catch { this.ctx.emit(0); } this.ctx.emit(1);",
   ),
+  "rows mapped to copies": `lines = [{ isHeld: 0 }]; ${start("this.lines[0].isHeld = ASK; WAIT; this.ctx.emit(this.lines.map((line) => ({ ...line })));")}`,
+  "built-ins with one name": start("const test = ASK ? Number.isFinite : isFinite; WAIT; this.ctx.emit(test('5'));"),
+  "counter read by a mixin": [
+    "const mixin = { report() { this.ctx.emit(this.n); } };",
+    `n = 0; report = mixin.report; ${start("if (ASK) this.n++; WAIT; this.report();")}`,
+  ],
   "typed array": last("this.t[0]", "t = new Uint8Array(1);", "this.t[0] = from.charCodeAt(1);"),
 };
 

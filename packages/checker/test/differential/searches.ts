@@ -139,7 +139,8 @@ export class Searches {
     return result.reached;
   }
 
-  async library(): Promise<Reached> {
+  /** Returns `undefined` if the library declines a program that reads the clock or draws random numbers. */
+  async library(): Promise<Reached | undefined> {
     const source = `import { defineCluster } from "@workbook/checker"; ${this.subject} ${printCluster(this.program)}`;
     const file = join(folderWith({ "program.ts": source }), "program.ts");
     const seen = new Set<string>();
@@ -155,6 +156,9 @@ export class Searches {
     } catch (error) {
       if (error instanceof library.ViolationError) return "violated";
       if (error instanceof library.CannotCheckError && error.code === "ERR_INCOMPLETE") return "bounded";
+
+      const needsSimulate = error instanceof library.CannotCheckError && error.code === "ERR_NEEDS_SIMULATE";
+      if (needsSimulate && /ctx\.(now|random)/.test(this.subject)) return undefined;
       throw error;
     }
   }

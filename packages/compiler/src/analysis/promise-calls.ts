@@ -68,7 +68,7 @@ export class PromiseCalls {
     if (method !== undefined) return method === "call" || method === "sleep";
 
     const { callee } = call;
-    if (callee.type === "MemberExpression" && this.definitions.globalName(callee.object) === "Promise")
+    if (callee.type === "MemberExpression" && this.syntax.globalName(callee.object) === "Promise")
       return fieldName(callee) !== "withResolvers";
 
     const functions = this.findFunctions(callee);
@@ -111,7 +111,7 @@ export class PromiseCalls {
     }
 
     const name = fieldName(member) ?? "";
-    const isProvided = lastName(member.object) === "log" || this.definitions.globalName(member.object) !== undefined;
+    const isProvided = lastName(member.object) === "log" || this.syntax.globalName(member.object) !== undefined;
     return isProvided || builtInPrototypes.some((prototype) => name in prototype) ? [] : values;
   }
 

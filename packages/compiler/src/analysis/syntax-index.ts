@@ -37,6 +37,17 @@ export class SyntaxIndex {
     }
   }
 
+  /** All nodes of these types. */
+  listNodes<Type extends AnyNode["type"]>(...types: Type[]): Extract<AnyNode, { type: Type }>[] {
+    const nodes = [...this.parents.keys()];
+    return nodes.filter((node): node is Extract<AnyNode, { type: Type }> => types.includes(node.type as Type));
+  }
+
+  /** The name of the global that an expression refers to, unless the program shadows it. */
+  globalName(node: AnyNode): string | undefined {
+    return node.type === "Identifier" && !this.variableOf(node) ? node.name : undefined;
+  }
+
   parentOf(node: Node): AnyNode | undefined {
     return this.parents.get(node);
   }
@@ -134,7 +145,7 @@ export class SyntaxIndex {
   }
 }
 
-/** The operators that are folded. Within limits that `dependences.ts` checks, each is monotonic in either operand. */
+/** The operators that are folded. */
 export const arithmetic: Readonly<Record<string, (left: number, right: number) => number>> = {
   "+": (left, right) => left + right,
   "-": (left, right) => left - right,
@@ -146,6 +157,16 @@ export const arithmetic: Readonly<Record<string, (left: number, right: number) =
   ">": (left, right) => Number(left > right),
   ">=": (left, right) => Number(left >= right),
 };
+
+/** Every mention of a variable but its initialization. */
+export function listMentions({ references }: Variable): Node[] {
+  return references.flatMap(({ init, identifier }) => (init ? [] : (identifier as unknown as Node)));
+}
+
+/** True if a nested function uses the variable. */
+export function isCaptured({ scope, references }: Variable): boolean {
+  return references.some(({ from }) => from.variableScope !== scope.variableScope);
+}
 
 /** The name of the field that a member expression accesses, unless it is computed. */
 export function fieldName(expression: Node): string | undefined {

@@ -19,16 +19,9 @@ export async function sealed({ slips: _, limitChecks: _checks, ...bundle }: Bund
   };
   const minified = await transform(code, { minify: true, target: "es2023", charset: "utf8", ...mangleOptions });
 
-  const limits = withoutRenamedClasses(bundle.limits, literals);
+  // The limits of fields go by names that have changed, and would reveal the old ones.
+  const limits = bundle.limits && { ...bundle.limits, fields: {}, ofNode: undefined };
   return { ...bundle, ...(limits && { limits }), code: minified.code, map: { sources: [], mappings: [] } };
-}
-
-/** Drops the limits of renamed classes. Lookups by class name would miss them, and they'd reveal the field names. */
-function withoutRenamedClasses(limits: Bundle["limits"], literals: readonly Literal[]): Bundle["limits"] {
-  if (limits === undefined) return undefined;
-
-  const keptClasses = Object.entries(limits.fields).filter(([name]) => !literals.some(({ value }) => value === name));
-  return { ...limits, fields: Object.fromEntries(keptClasses) };
 }
 
 interface Identifiers {

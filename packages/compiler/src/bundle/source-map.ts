@@ -94,8 +94,8 @@ export interface NodePart {
   readonly field?: string;
   /** The `type` of the record, if it has one. */
   readonly record?: string;
-  /** The method of the context that changes it, for the node's clock and the ids of its calls. */
-  readonly method?: "now" | "call";
+  /** The method of the context that changes it, for the node's clock, its sleeps and the ids of its calls. */
+  readonly method?: "now" | "call" | "sleep";
 }
 
 /** Finds a line of the submission that writes to a part of a node, such as `coordinator.ts:31`, by text search. */
@@ -122,8 +122,9 @@ export function findWriteSite(
   return undefined;
 }
 
-/** Patterns for calls of `ctx.now` and `ctx.call`. They skip reads wrapped in `unused(…)`, which a search ignores. */
+/** Patterns for calls of the context's methods. They skip reads wrapped in `unused(…)`, which a search ignores. */
 const methodPatterns = {
+  sleep: ["\\.sleep\\((?<!await .*)", "\\.sleep\\("],
   now: ["\\.now\\((?<!\\.unused\\(\\(\\)=>[\\w.$]+\\()"],
   call: ["\\.call\\([^;]*timeoutMs", "\\.call\\("],
 };

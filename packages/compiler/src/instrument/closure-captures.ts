@@ -10,6 +10,7 @@ import type { Variable } from "eslint-scope";
 import { MemberDefinitions } from "../analysis/member-definitions.ts";
 import {
   fieldName,
+  isCaptured,
   isFunction,
   isMethod,
   isModuleScope,
@@ -25,6 +26,8 @@ export interface HookOptions {
   /** Finds a node's source location: `coordinator.ts:31`. */
   readonly locate: (node: Node) => string | undefined;
   readonly syntax: SyntaxIndex;
+  /** The saturation limits of variables: see `FieldLimits`. */
+  readonly limits: ReadonlyMap<Variable, number>;
 }
 
 /** A value that the checker gets to read. */
@@ -34,6 +37,7 @@ export interface Exposed {
   readonly read: string;
   /** True for a variable that is reassigned, and that more than one function uses. */
   readonly isShared?: boolean;
+  readonly limit?: number | undefined;
 }
 
 /** Array methods that call their callback synchronously and don't retain it. Registering it would only take time. */
@@ -69,13 +73,15 @@ class CapturePass {
   private readonly hook: string;
   private readonly locate: HookOptions["locate"];
   private readonly syntax: SyntaxIndex;
+  private readonly limits: HookOptions["limits"];
   private readonly definitions: MemberDefinitions;
   private readonly countsByLine = new Map<string, number>();
 
-  constructor(program: Program, { hook, locate, syntax }: HookOptions) {
+  constructor(program: Program, { hook, locate, syntax, limits }: HookOptions) {
     this.hook = hook;
     this.locate = locate;
     this.syntax = syntax;
+    this.limits = limits;
     this.definitions = new MemberDefinitions(program, syntax);
   }
 
@@ -96,7 +102,7 @@ class CapturePass {
       }
       case "NewExpression": {
         // The checker can't see state in a proxy's handler. Reporting a new symbol each time prevents any merging.
-        const isProxy = this.definitions.globalName(node.callee) === "Proxy";
+        const isProxy = this.syntax.globalName(node.callee) === "Proxy";
         return isProxy ? wrap(node, `${this.hook}.closure(`, ',":proxy","handler",()=>Symbol())') : [];
       }
       default:
@@ -171,7 +177,7 @@ class CapturePass {
       for (const { resolved } of this.syntax.scopeOf(closure).through) {
         const isOwnName = (resolved?.scope.block as unknown) === closure;
         if (resolved && !isOwnName && !isModuleScope(resolved.scope))
-          variables.set(resolved.name, exposeVariable(resolved));
+          variables.set(resolved.name, exposeVariable(resolved, this.limits.get(resolved)));
       }
       if (closure.type === "ArrowFunctionExpression" && usesThis(closure))
         variables.set("this", { name: "this", read: "this" });
@@ -187,11 +193,12 @@ function listPrivateFields({ body }: Class, areStatic: boolean): string[] {
   });
 }
 
-export function exposeVariable({ name, scope, references, defs: [definition] }: Variable): Exposed {
+export function exposeVariable(variable: Variable, limit: number | undefined): Exposed {
+  const { name, references, defs } = variable;
+  const [definition] = defs;
   const kind = definition?.type === "Variable" ? definition.parent.kind : undefined;
   const isReassigned = kind === "var" || references.some((reference) => reference.isWrite() && !reference.init);
-  const isCaptured = references.some(({ from }) => from.variableScope !== scope.variableScope);
-  return { name, read: name, isShared: kind !== "const" && isReassigned && isCaptured };
+  return { name, read: name, limit, isShared: kind !== "const" && isReassigned && isCaptured(variable) };
 }
 
 /**
@@ -200,14 +207,18 @@ export function exposeVariable({ name, scope, references, defs: [definition] }: 
  */
 export function generateAccessors(values: readonly Exposed[], hook: string): string {
   const at = `${hook}At`;
+  const clamp = `${hook}Clamp`;
   const names = JSON.stringify(values.map(({ name }) => name).join());
-  const reads = values.map(({ read }, index) => `${at}===${index}?${read}:`);
+  const reads = values.map(({ read, limit }, index) => {
+    const value = limit === undefined ? read : `(${clamp}?${clamp}(${read},${limit}):${read})`;
+    return `${at}===${index}?${value}:`;
+  });
   const writes = values.flatMap(({ name, isShared }, index) =>
     isShared ? `if(${at}===${index})${name}=${hook}To;` : [],
   );
 
   const writer = writes.length > 0 ? `,(${at},${hook}To)=>{${writes.join("")}}` : "";
-  return `${names},${at}=>${reads.join("")}void 0${writer}`;
+  return `${names},(${at},${clamp})=>${reads.join("")}void 0${writer}`;
 }
 
 /** True if a function uses `this` or `super`, directly or in a nested arrow function. */

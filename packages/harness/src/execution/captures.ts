@@ -36,8 +36,11 @@ export interface Captures {
   /** Identifies the code: its source location, such as `coordinator.ts:31`, or a label that begins with `:`. */
   readonly place: string;
   readonly names: readonly string[];
-  /** Reads a variable by its index in `names`. Throws if the variable is not assigned yet. */
-  readonly read: (index: number) => unknown;
+  /**
+   * Reads a variable by its index in `names`, and passes it through `clamp` if it has a saturation limit. Throws if the
+   * variable is not assigned yet.
+   */
+  readonly read: (index: number, clamp?: (value: unknown, limit: number) => unknown) => unknown;
   /** Assigns a variable if it's one that several functions may share and change, and ignores any other. */
   readonly write?: ((index: number, value: unknown) => void) | undefined;
 }
@@ -98,7 +101,7 @@ const noteMethods: typeof noteCaptures = (owner, place, names, read, write) => {
       const isNewMethod = typeof method === "function" && !capturesOf(method) && !("prototype" in method);
       // Built-in functions and the simulated globals, which are frozen, outlive the object.
       if (isNewMethod && !isNative(method) && Object.isExtensible(method))
-        labelFunction(method, `${kind} ${String(key)}`, owner);
+        noteCaptures(method, `:${kind} ${String(key)}`, "this", () => owner);
     }
   }
   return noteCaptures(owner, place, names, read, write);
@@ -140,23 +143,12 @@ export function listPrivateFields(object: object): readonly PrivateField[] {
   return fields;
 }
 
-const confinedRecords = createStamp<true>();
-
-/** True for a plain object whose fields the code only reads by name, so that the state may leave out unread ones. */
-export function isConfined(record: object): boolean {
-  return confinedRecords.get(record) ?? false;
-}
-
 /** The hooks with which instrumented code registers its values. Each returns its first argument, or a stand-in. */
 export const captureHooks = {
   closure: noteCaptures,
   methods: noteMethods,
   bind: interceptBind,
   privates: privateReaders.set,
-  confined(record: object): object {
-    confinedRecords.set(record, true);
-    return record;
-  },
 };
 
 const functionText = Function.prototype.toString;

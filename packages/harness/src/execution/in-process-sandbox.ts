@@ -5,6 +5,7 @@
 
 import { NoAnswer } from "../model/executor.ts";
 import { globalRejection } from "./alternatives.ts";
+import { labelFunction } from "./captures.ts";
 import { inspect } from "./inspect.ts";
 import type { PathRecorder } from "./path-recorder.ts";
 import { type Failure, Refusal } from "./rules.ts";
@@ -178,16 +179,17 @@ export class Sandbox {
   }
 
   private createConsole(): Record<string, unknown> {
-    const print = Object.freeze((...values: unknown[]) => {
+    const print = (...values: unknown[]) => {
       if (!this.isCapturing) return;
 
       this.isCapturing = this.printed.length < maxLines && this.characters < maxCharacters;
       const line = this.isCapturing ? values.map(inspect).join(" ") : "… (further output truncated)";
       this.characters += line.length;
       this.printed.push(line.slice(0, maxLineLength));
-    });
+    };
 
-    const noOp = Object.freeze(() => {});
+    Object.freeze(labelFunction(print, "print"));
+    const noOp = Object.freeze(labelFunction(() => {}, "ignore"));
     return new Proxy(Object.freeze({}), {
       get: (_, name) => (printMethods.includes(String(name)) ? print : noOp),
     });

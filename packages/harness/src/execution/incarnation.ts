@@ -10,7 +10,7 @@ import { LocalState } from "../model/local-state.ts";
 import type { Context } from "../nodes/context.ts";
 import { handlerName } from "../nodes/message.ts";
 import { copyPlain, mutableCopy, type NodeId } from "../nodes/plain.ts";
-import { isTimeUnused } from "./awaits.ts";
+import { isReadIgnored } from "./awaits.ts";
 import { classNameOf, type FieldLimits, type Fields, hasLimits, ObjectIds, serializeFields } from "./fields.ts";
 import { type HostEnvironment, type PromiseWatch, whenSettled } from "./host-environment.ts";
 import { canAwait, type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
@@ -202,6 +202,7 @@ export class Incarnation {
       suspended: [...this.suspended.values()],
       readsClock: this.clockUse !== "unread",
       draws: this.pending.draws,
+      pending: this.local.timers.length + this.pending.calls.size,
       printed: this.evaluation.sandbox.output,
       failure: this.errors.failure,
       todo: this.errors.todo,
@@ -211,13 +212,15 @@ export class Incarnation {
 
   private identify({ indexOf, tracksPromises }: Inspection, isIdle: boolean): StateReport {
     const knowsPromises = tracksPromises && this.promises.isComplete;
-    if (!isIdle && !knowsPromises) return { mergeable: false };
+    // No step follows a failure, and the state after a runaway loop is huge.
+    if (this.errors.failure || (!isIdle && !knowsPromises)) return { mergeable: false };
 
     const { limits, renewal } = this.evaluation;
     const root = isIdle
       ? this.instance
       : { node: this.instance, waits: [listPending(this.pending), [...this.suspended.values()].sort()] };
     const state = identifyState(root, {
+      node: this.instance,
       context: this.context,
       readLog: () => this.local.log,
       indexOf,
@@ -247,7 +250,7 @@ export class Incarnation {
       },
       readClock: () => {
         this.clockReads++;
-        if (this.clockUse !== "read") this.clockUse = isTimeUnused() ? "ignored" : "read";
+        if (this.clockUse !== "read") this.clockUse = isReadIgnored() ? "ignored" : "read";
       },
       guard: (act) => this.guard(act),
     });

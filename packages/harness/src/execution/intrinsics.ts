@@ -280,6 +280,14 @@ export function isShared(object: object): boolean {
   return intrinsicObjects.has(object);
 }
 
+const builtIns = snapshots.flatMap(({ object, fields }) => [object, ...fields.map(({ value }) => value)]);
+const builtInIndices = new Map<unknown, number>(builtIns.map((value, index) => [value, index]));
+
+/** Numbers the built-in functions, whose names aren't unique: `isFinite` isn't `Number.isFinite`. */
+export function indexOfBuiltIn(value: object): number | undefined {
+  return builtInIndices.get(value);
+}
+
 const promiseSnapshots = snapshots.filter(({ name }) =>
   ["Object.prototype", "Promise", "Promise.prototype"].includes(name),
 );

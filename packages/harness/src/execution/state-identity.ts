@@ -10,13 +10,14 @@ import type { Context } from "../nodes/context.ts";
 import { type Plain, quote } from "../nodes/plain.ts";
 import { variableSuffix } from "../state/live-variables.ts";
 import { printPrimitive } from "../state/print-state.ts";
-import { type Captures, capturesOf, isNative, listPrivateFields } from "./captures.ts";
+import { type Captures, capturesOf, listPrivateFields } from "./captures.ts";
 import { clamp, type FieldLimits, findLimit, keyText, limitsOf, lowerPrivateName } from "./fields.ts";
-import { isShared } from "./intrinsics.ts";
+import { indexOfBuiltIn, isShared } from "./intrinsics.ts";
 import { isForwarding, PromiseRecord, type Reaction, recordOf } from "./promise-graph.ts";
 
 /** What a node's heap may refer to besides its own objects. */
 export interface IdentityOptions {
+  readonly node: object | undefined;
   readonly context: Context | undefined;
   readonly readLog: () => readonly Plain[];
   /** Numbers the objects and symbols of the modules. */
@@ -29,13 +30,22 @@ export interface IdentityOptions {
 export interface Identity {
   readonly text: string;
   readonly hasPromises: boolean;
-  /** True if the text omits a field without effect, caps a counter at its limit, or collapses a tail recursion. */
+  /** True if the text caps a counter at its limit, or collapses a tail recursion. */
   readonly isReduced: boolean;
 }
 
 /** Returns `undefined` if some of the state can't be inspected, or is too large. */
 export function identifyState(root: unknown, options: IdentityOptions): Identity | undefined {
   const printer = new HeapPrinter(options);
+  const identity = printHeap(root, printer);
+
+  // Through an alias, any code could read the node's counters. A collection's built-in methods hand out aliases.
+  const { limits, node = {} } = options;
+  const mustKeepCounters = limits?.ofNode && (printer.nodeReferences > 1 || Symbol.iterator in node);
+  return mustKeepCounters ? identifyState(root, { ...options, limits: { ...limits, ofNode: undefined } }) : identity;
+}
+
+function printHeap(root: unknown, printer: HeapPrinter): Identity | undefined {
   try {
     const text = printer.print(root);
     return { text, hasPromises: printer.hasPromises, isReduced: printer.isReduced };
@@ -73,6 +83,8 @@ class VisitedVariable {
 class HeapPrinter {
   hasPromises = false;
   isReduced = false;
+  /** The references to the node, apart from the `this` of functions. The first is that of the root. */
+  nodeReferences = 0;
   readonly restores: (() => void)[] = [];
   private readonly options: IdentityOptions;
   private readonly objectIds = new Map<object, number>();
@@ -84,8 +96,9 @@ class HeapPrinter {
     this.options = options;
   }
 
-  print(value: unknown): string {
+  print(value: unknown, isThis = false): string {
     if (++this.valueCount > maxValues) throw uninspectable;
+    if (value === this.options.node && !isThis) this.nodeReferences++;
 
     const hasIdentity = typeof value === "symbol" || typeof value === "function" || typeof value === "object";
     if (!hasIdentity || value === null) return printPrimitive(value);
@@ -109,12 +122,7 @@ class HeapPrinter {
     if (capturesOf(value)) return undefined;
 
     const method = findKey(context, value) ?? findKey(context?.log, value);
-    if (method) return `ctx.${method}`;
-
-    // The engine's resolvers have no name, and a bound function's has a space. The simulated globals are frozen.
-    const isStateless = isNative(value) ? /^\w+$/.test(value.name) : Object.isFrozen(value);
-    if (!isStateless) throw uninspectable;
-    return `builtIn.${value.name}`;
+    return method ? `ctx.${method}` : `builtIn.${indexOfBuiltIn(value) ?? giveUp()}`;
   }
 
   /** Names an object that is part of the log by its position there, since `===` can tell it from an equal copy. */
@@ -165,11 +173,12 @@ class HeapPrinter {
     if (prototype === Object.prototype) return "";
 
     const items = this.printItems(object);
-    if (!knownClasses.has(prototype)) {
+    // A promise that has a record is a plain one, even if the checker has given it another prototype.
+    if (!knownClasses.has(prototype) && !recordOf(object)) {
       if (!hasKnownBase(prototype)) throw uninspectable;
       members.push(`<class>: ${this.print(prototype)}`);
     } else if (items === "") {
-      members.push(`<class>: ${knownClasses.get(prototype)}`);
+      members.push(`<class>: ${knownClasses.get(prototype) ?? "Promise"}`);
     }
 
     if (object instanceof Date) members.push(`<time>: ${Date.prototype.getTime.call(object)}`);
@@ -198,11 +207,11 @@ class HeapPrinter {
   }
 
   private addFields(members: string[], object: object): void {
-    const limits = limitsOf(object, this.options.limits);
+    const limits = limitsOf(object, this.options.limits, object === this.options.node);
     const add = (key: string, value: unknown, limit: number | undefined) => {
       const kept = clamp(value, limit);
-      if (limit === 0 || !Object.is(kept, value)) this.isReduced = true;
-      if (limit !== 0) members.push(`${key}: ${this.print(kept)}`);
+      if (!Object.is(kept, value)) this.isReduced = true;
+      members.push(`${key}: ${this.print(kept)}`);
     };
 
     for (const [name, value] of listPrivateFields(object)) add(name, value, findLimit(limits, lowerPrivateName(name)));
@@ -221,11 +230,14 @@ class HeapPrinter {
   private addVariables(members: string[], { names, read, write }: Captures, suffix: string): void {
     for (const [index, name] of names.entries()) {
       const value = read(index);
+      const kept = typeof value === "number" ? read(index, clamp) : value;
+      if (!Object.is(kept, value)) this.isReduced = true;
+
       if (write && !(value instanceof VisitedVariable)) {
         write(index, new VisitedVariable(this.restores.length));
         this.restores.push(() => write(index, value));
       }
-      members.push(`${keyText(name + suffix)}: ${this.print(value)}`);
+      members.push(`${keyText(name + suffix)}: ${this.print(kept, name === "this")}`);
     }
   }
 

@@ -23,7 +23,7 @@ import { canHappen, nodeEvents } from "./node-events.ts";
  * @param isQuiet true if nothing can be delivered any more, so that no timer is early. On a forgetless network the
  * caller must find out, by trying whether a delivery still changes something
  */
-export function choicesOf(model: ClusterModel, budgets: FaultBudgets, isQuiet = model.isQuiet): Choice[] {
+export function choicesOf(model: ClusterModel, budgets: Pick<FaultBudgets, "has">, isQuiet = model.isQuiet): Choice[] {
   const unstartedNode = model.nodes.find(({ status }) => status === "waiting");
   if (unstartedNode) return [{ kind: "start", node: unstartedNode.id }];
   return listEnabledEvents(model, budgets, isQuiet);
@@ -41,7 +41,7 @@ export function timedChoicesOf(model: ClusterModel, budgets: FaultBudgets): Choi
 
 function listEnabledEvents(
   model: ClusterModel,
-  budgets: FaultBudgets,
+  budgets: Pick<FaultBudgets, "has">,
   isQuiet: boolean,
   dueTimers: DueTimers = (local) => local.expirable(),
 ): Choice[] {
@@ -59,7 +59,12 @@ function listEnabledEvents(
     for (const choice of candidates) if (isWithinBudget(choice)) choices.push(choice);
   };
 
-  for (const node of model.nodes) offer(listEnabledExpiries(model, node, isQuiet, dueTimers));
+  for (const node of model.nodes) {
+    // Timers pile up where none may fire, and listing them would then take most of a run's time.
+    const mustWait = model.isEarly(node, isQuiet) && !budgets.has("timeouts", { node: node.id });
+    const mayFire = !mustWait || node.local.timers.some(({ isImmediate }) => isImmediate);
+    offer(listEnabledExpiries(model, node, isQuiet, mayFire ? dueTimers : () => []));
+  }
   for (const { number } of messages) offer([messageChoice("drop", number), messageChoice("duplicate", number)]);
   for (const { id, status, local } of model.nodes) offer(eventsAt(id, status, local));
   if (model.split) offer([{ kind: "heal" }]);

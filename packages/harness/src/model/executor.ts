@@ -34,6 +34,8 @@ export interface StepResult {
    * search audits that analysis. Omitted if all of `fields` and the clock matter.
    */
   readonly effective?: Pick<StepResult, "fields" | "readsClock"> | undefined;
+  /** How many timers, sleeps and calls the node has running after the step. A call's timeout is a timer too. */
+  readonly pending?: number | undefined;
   /** True if `fields` and `identity` are the node's whole state, and it waits for nothing. */
   readonly mergeable: boolean;
   /** The whole state of a mergeable node whose code is instrumented, including its classes and all its closures. */

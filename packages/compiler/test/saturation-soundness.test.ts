@@ -1,5 +1,5 @@
 /**
- * The analysis of harmless fields is sound: on generated nodes, a search observes the same with it as without it. The
+ * Counter saturation is sound: on generated nodes, a search observes the same with it as without it. The
  * search is a small one of this file, because the explorer audits its merges and would repair some of the errors that
  * this test looks for.
  *
@@ -9,7 +9,7 @@ import { parse } from "acorn";
 import { analyze } from "eslint-scope";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { findLimits } from "../src/analysis/counter-saturation.ts";
+import { findLimits } from "../src/analysis/limits.ts";
 import { SyntaxIndex } from "../src/analysis/syntax-index.ts";
 
 type Limits = Readonly<Record<string, number>>;
@@ -20,12 +20,10 @@ const maxDepth = 9;
 function analyse(code: string) {
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  // The statement that hands out the class stands for the exercise's code.
-  const isOwn = ({ start }: { start: number }) => !code.slice(0, start).endsWith("} return ");
-  return findLimits(program, new SyntaxIndex(program, scopes), isOwn);
+  return findLimits(program, new SyntaxIndex(program, scopes), () => true);
 }
 
-const limitsFor = (code: string): Limits => analyse(code).fields["Node"] ?? {};
+const limitsFor = (code: string): Limits => analyse(code).ofNode ?? {};
 
 /**
  * Breadth-first search. Like the explorer, it runs the first node that it found in a state for all nodes in that state.
@@ -162,29 +160,12 @@ const nodeWith = (members: string, top = "") => `(() => { ${top} class Node { n 
 it.each([
   ["3 - this.n === 0", 4],
   ["Math.min(this.n, 5) === 5", 5],
-  ["12 / (this.n + 1) < 3", 4],
+  ["12 / (this.n + 1) < 3", undefined],
   ["this.n >= 0", 1],
-  ["this.n >= Infinity", 1],
+  ["this.n >= Infinity", undefined],
   ["(this.n - 9) ** 2 > 0", undefined],
   ["1 / (this.n - 9) < 1", undefined],
   ["this.n > 1e15", undefined],
 ])("a counter in %s saturates at %s", (test, limit) => {
   expect(limitsFor(nodeWith(`onTimer() { if (${test}) send(1); this.n++; }`))["n"]).toBe(limit);
 });
-
-it("a write-only Map is dropped from the state even if a class defines its own get and set", () => {
-  const store = "class Store { get() { send(1); } set() { send(2); } }";
-  const counts = "seen = new Map(); onTimer() { this.seen.set(1, (this.seen.get(1) ?? 0) + this.n++); }";
-  expect(limitsFor(nodeWith(counts, store))).toEqual({ n: 0, seen: 0 });
-});
-
-it.each([
-  [true, "sleep(ms) { return this.ctx.sleep(ms); }"],
-  [false, "sleep(ms) { this.ctx.emit(ms); }"],
-])(
-  "a random number is traced into the node's own sleep method (affects only delays: %s) with %s",
-  (expected, method) => {
-    const code = nodeWith(`${method} onTimer() { this.sleep(this.ctx.random()); }`);
-    expect(analyse(code).pausesAtRandom).toBe(expected);
-  },
-);

@@ -1,0 +1,129 @@
+/**
+ * Follows a number from an expression to its uses. It passes only through the forms listed here, in which the value of
+ * a number can't decide what runs or throws. Any other form is a use.
+ */
+import type { AnyNode, CallExpression, Node } from "acorn";
+import { arithmetic, fieldName, listMentions, type SyntaxIndex } from "./syntax-index.ts";
+
+/** Maps a counter's value to the value of an expression that is computed from it. It's always monotonic. */
+export type Transfer = (value: number) => number;
+
+const operators = new Set(["+", "-", "*", "/", "%", "**"]);
+const orderOperators = new Set(["<", "<=", ">", ">="]);
+const equalityOperators = new Set(["==", "===", "!=", "!=="]);
+const maxLimit = 2 ** 40;
+
+export class NumberFlow {
+  private readonly syntax: SyntaxIndex;
+
+  constructor(syntax: SyntaxIndex) {
+    this.syntax = syntax;
+  }
+
+  /** The outermost expressions that are computed from a number, apart from those that are printed or discarded. */
+  listUses(node: Node): Node[] {
+    const reads = this.findConstantReads(node);
+    if (reads) return reads.flatMap((read) => this.listUses(read));
+
+    const parent = this.syntax.requireParent(node);
+    if (this.onlyComputes(parent, node)) return this.listUses(parent);
+
+    const isDiscarded = parent.type === "ExpressionStatement" || ("update" in parent && parent.update === node);
+    const isPrinted = this.isCallOn("console", this.findCall(node));
+    return isDiscarded || isPrinted ? [] : [node];
+  }
+
+  /** The call that gets a value as an argument, or as a field of an object literal that is one. */
+  findCall(node: Node): CallExpression | undefined {
+    const parent = this.syntax.requireParent(node);
+    const argument = parent.type === "Property" && parent.value === node ? this.syntax.requireParent(parent) : node;
+    const call = this.syntax.requireParent(argument);
+    return call.type === "CallExpression" && call.callee !== argument ? call : undefined;
+  }
+
+  /** The counter's value from which an expression always has the same effect: 0 if it has none, or `Infinity`. */
+  findLimit(node: Node, transfer: Transfer = (value) => value): number {
+    if (this.listUses(node).length === 0) return 0;
+
+    const reads = this.findConstantReads(node);
+    if (reads) return Math.max(...reads.map((read) => this.findLimit(read, transfer)));
+
+    const parent = this.syntax.requireParent(node);
+    const step = this.findMonotonicStep(parent, node);
+    if (!step) return findSaturation(transfer);
+
+    const next: Transfer = (value) => step(transfer(value));
+    const isComparison = !this.onlyComputes(parent, node);
+    return isComparison ? findSaturation(next) : this.findLimit(parent, next);
+  }
+
+  /** If an expression initializes a variable that is never reassigned, returns the reads of that variable. */
+  private findConstantReads(node: Node): Node[] | undefined {
+    const parent = this.syntax.requireParent(node);
+    const variable = parent.type === "VariableDeclarator" && this.syntax.variableDeclaredBy(parent.id);
+    if (!variable || this.syntax.initializerOf(variable) !== node) return undefined;
+
+    const reads = listMentions(variable);
+    // A read further up could lead back here.
+    return reads.every(({ start }) => start >= node.end) ? reads : undefined;
+  }
+
+  private onlyComputes(parent: AnyNode, operand: Node): boolean {
+    switch (parent.type) {
+      case "BinaryExpression":
+      case "UnaryExpression":
+        return operators.has(parent.operator);
+      case "ConditionalExpression":
+        return parent.test !== operand;
+      case "TemplateLiteral":
+        return true;
+      default:
+        return this.isCallOn("Math", parent);
+    }
+  }
+
+  /** An operation of a number with a constant, as a function of that number, if it's monotonic. */
+  private findMonotonicStep(parent: AnyNode, operand: Node): Transfer | undefined {
+    const [name = "", left, right, extra] = this.splitOperation(parent);
+    if (name === "floor" || name === "ceil" || name === "round") return right ? undefined : Math[name];
+
+    const isLeft = left === operand;
+    const constant = left && right && !extra ? this.syntax.foldConstant(isLeft ? right : left) : undefined;
+    if (constant === undefined || !Number.isFinite(constant)) return undefined;
+
+    if (name === "min" || name === "max") return (value) => Math[name](value, constant);
+    if (name === "**" || name === "pow") return !isLeft && constant > 1 ? (value) => constant ** value : undefined;
+    // Equality isn't monotonic, but the sign of the difference is, and it decides equality.
+    if (equalityOperators.has(name)) return (value) => Math.sign(value - constant);
+
+    const scales = constant !== 0 && (name === "*" || (name === "/" && isLeft));
+    const isMonotonic = scales || name === "+" || name === "-" || orderOperators.has(name);
+    const operation = isMonotonic ? arithmetic[name] : undefined;
+    return operation && ((value) => (isLeft ? operation(value, constant) : operation(constant, value)));
+  }
+
+  private splitOperation(node: AnyNode): [name?: string | undefined, ...operands: Node[]] {
+    if (node.type === "BinaryExpression") return [node.operator, node.left, node.right];
+    return this.isCallOn("Math", node) ? [fieldName(node.callee), ...node.arguments] : [];
+  }
+
+  private isCallOn(global: string, node: AnyNode | undefined): node is CallExpression {
+    const callee = node?.type === "CallExpression" ? node.callee : undefined;
+    return callee?.type === "MemberExpression" && this.syntax.globalName(callee.object) === global;
+  }
+}
+
+/** Finds by binary search the smallest positive integer from which a monotonic function is constant, or `Infinity`. */
+function findSaturation(transfer: Transfer): number {
+  const last = transfer(Infinity);
+  if (!Number.isFinite(last) || !Object.is(transfer(maxLimit), last)) return Infinity;
+
+  let low = 1;
+  let high = maxLimit;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (Object.is(transfer(middle), last)) high = middle;
+    else low = middle + 1;
+  }
+  return high;
+}
