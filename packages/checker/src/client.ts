@@ -3,9 +3,11 @@ import type { CallOptions, CallResult, Context, Sandbox } from "@workbook/harnes
 import { chain, labelFunction, noteCaptures } from "@workbook/harness/internal";
 import * as z from "zod";
 import { refuse } from "./cannot-check.ts";
+import { createChainGuard } from "./chained-calls.ts";
 import { decodeResult, encode } from "./client-protocol.ts";
 import { isPlainObject } from "./plain-objects.ts";
 import { factsOf } from "./platform/unknown-values.ts";
+import type { ReadOrigin } from "./standalone/engine-errors.ts";
 import { parse, strictObject } from "./validation.ts";
 
 /**
@@ -66,11 +68,18 @@ export function createClient<T = any>(
   to: string,
   options: CallOptions = {},
 ): 0 extends 1 & T ? T : Client<T> {
+  return connect(Promise.prototype, ctx, to, options) as never;
+}
+
+/** @param prototype for the promises that the calls return */
+function connect(prototype: object, ctx: Context, to: string, options: CallOptions = {}): object {
   if (typeof ctx?.call !== "function" || typeof to !== "string")
     throw new TypeError('createClient takes a context and the name of a node: createClient(ctx, "db")');
   const settings = parse(optionsSchema, options, "the options of createClient") as CallOptions;
 
-  return createMember({}, [], { to, settings, send: (type, args) => call(ctx, to, type, args, settings) }) as never;
+  const send: Connection["send"] = (type, args) =>
+    Object.setPrototypeOf(call(ctx, to, type, args, settings), prototype);
+  return createMember({}, [], { to, settings, send });
 }
 
 interface Connection {
@@ -119,10 +128,11 @@ function isReceiver(args: readonly unknown[]): boolean {
 const probedNames = new Set(["then", "toJSON", "prototype"]);
 
 /** The {@link createClient} that nodes get. Invalid arguments end the check, even if the node catches the error. */
-export function bindClient(sandbox: Sandbox): typeof createClient {
+export function bindClient(sandbox: Sandbox, readOrigin: ReadOrigin): typeof createClient {
+  const guard = createChainGuard(sandbox, readOrigin);
   return (...args) => {
     try {
-      return createClient(...args);
+      return connect(guard, ...args) as never;
     } catch (error) {
       return refuse(sandbox, "ERR_BROKEN_HANDLER", (error as Error).message);
     }

@@ -139,7 +139,7 @@ export class ServiceNode {
       hooks: search?.hooks,
       watchHooks: doubts.hooks,
       globalVariables: listGlobalVariables(globals, bundle.globalNames),
-      createClient: bindClient(sandbox),
+      createClient: bindClient(sandbox, bundle.readOrigin),
       importMeta: { resolve, env: process.env["VITEST"] && createViteEnv(process) },
       importModule: (specifier) => importWith(require, specifier),
       waitForImport: (name) => this.waitForImport(name, platform.timers),

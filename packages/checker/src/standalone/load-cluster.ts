@@ -11,7 +11,7 @@ import { type Evaluation, type NodeFactory, Refusal, Sandbox, stepLimit } from "
 import { awaits, captureHooks, type Inspection } from "@workbook/harness/internal";
 import { type ClusterBundle, clientName, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";
-import { createSlipCheck } from "./engine-errors.ts";
+import { createOriginReader, createSlipCheck, type ReadOrigin } from "./engine-errors.ts";
 import { createLifecycleCheck } from "./lifecycle-names.ts";
 import { type SharedChange, SharedState } from "./shared-state.ts";
 import { type WatchHooks, watchName } from "./watch-hooks.ts";
@@ -36,10 +36,11 @@ export function loadCluster(
   bundle: ClusterBundle,
   name: string,
   params: unknown,
-  bindClient: (sandbox: Sandbox) => unknown,
+  bindClient: (sandbox: Sandbox, readOrigin: ReadOrigin) => unknown,
   watchHooks: WatchHooks,
 ): LoadedCluster {
   const sandbox = new Sandbox(createErrorLocator(bundle.map, scriptName));
+  const readOrigin = createOriginReader(bundle.code, scriptName);
   const builds: Build[] = [];
   let variables: Parameters<SharedState["watch"]>[0] = [];
   const needPlatform = () => sandbox.refuse("real-world", "only service code has this");
@@ -49,7 +50,7 @@ export function loadCluster(
     [importName]: needPlatform,
     [watchName]: watchHooks,
     [defineName]: (definedName: string, build: Build) => createDefinition(definedName === name ? builds : [], build),
-    [clientName]: bindClient(sandbox),
+    [clientName]: bindClient(sandbox, readOrigin),
     [bundle.tick]: sandbox.tick,
     [bundle.tick + hookSuffix.measure]: sandbox.weigh,
     [bundle.tick + hookSuffix.captures]: captureHooks,
@@ -70,20 +71,23 @@ export function loadCluster(
   shared.watch([["nodes", () => nodes]]);
   for (const builtIn of bundle.builtIns) shared.watchBuiltIn(builtIn);
 
-  const checkLifecycle = createLifecycleCheck(bundle.code + JSON.stringify(params));
-  const create: Evaluation["create"] = (id, ctx) => {
-    const node = nodes[id]!(ctx);
-    requireNode(id, node);
-    checkLifecycle(node);
-    return node;
-  };
-
+  const create = withNodeChecks(nodes, bundle.code + JSON.stringify(params));
   const inspect = inspectWith(shared, bundle);
   return {
     evaluation: { sandbox, limits: bundle.limits, nodes: Object.keys(nodes), create, strict: true, inspect },
     findSharedChange: () => shared.findChange(),
-    isSlip: createSlipCheck(bundle.code, scriptName),
+    isSlip: createSlipCheck(readOrigin),
     changes: (part) => findWriteSite(bundle, part),
+  };
+}
+
+function withNodeChecks(nodes: Record<string, NodeFactory>, sourceText: string): Evaluation["create"] {
+  const checkLifecycle = createLifecycleCheck(sourceText);
+  return (id, ctx) => {
+    const node = nodes[id]!(ctx);
+    requireNode(id, node);
+    checkLifecycle(node);
+    return node;
   };
 }
 

@@ -26,7 +26,7 @@ import { analyze, type Variable } from "eslint-scope";
 import { CannotCheckError } from "./cannot-check-error.ts";
 import { bundleCluster, type ClusterOrigin, clientName, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";
-import { createSlipCheck } from "./engine-errors.ts";
+import { createOriginReader, createSlipCheck, type ReadOrigin } from "./engine-errors.ts";
 import { type ModuleMock, mockName } from "./module-mocks.ts";
 import { exposeName, exposeVariables, findGlobalNames, type ModuleVariable } from "./module-variables.ts";
 import { type OuterVariable, watchOuterVariables } from "./shared-state.ts";
@@ -43,6 +43,7 @@ export interface ServiceBundle {
   /** The modules that the test has mocked, by id. */
   readonly mocks: ReadonlyMap<string, ModuleMock>;
   createSandbox(): Sandbox;
+  readonly readOrigin: ReadOrigin;
   /** True for an error that JavaScript has thrown for a slip in the code. */
   isSlip(error: unknown): boolean;
   /** The file of a zero-based position in the compiled code, unless it belongs to a package. */
@@ -111,6 +112,7 @@ export async function compileService(
   // `with` keeps globals live: after `globalThis.fetch = fake`, the name `fetch` means the fake.
   const script = `with (this) return (${parameters}) => { "use strict"; let { ${builtIns} } = this; return ${code}() }`;
   const link = compileFunction(script, [], { filename: scriptName });
+  const readOrigin = createOriginReader(script, scriptName);
 
   return {
     code: bundle.js,
@@ -118,7 +120,8 @@ export async function compileService(
     originalNames: bundle.originalNames,
     mocks: bundle.mocks,
     createSandbox: () => new Sandbox(createErrorLocator(map, scriptName)),
-    isSlip: createSlipCheck(script, scriptName),
+    readOrigin,
+    isSlip: createSlipCheck(readOrigin),
     findOwnFile(line, column) {
       const source = locate(map, line + 1, column + 1)?.source;
       return source?.own ? resolve(source.name) : undefined;
