@@ -63,3 +63,11 @@ test("workers start with the lowest rank, unless the slowest test case would the
   ]);
   expect(order).toEqual([0, 1, 2, 3]);
 });
+
+test("without times, the second worker helps with the first step, and then takes the last test case", async () => {
+  const findSecondsFirst = async (ranks: readonly number[]) =>
+    (await runTwoWorkers({ times: new Map(), rank: (index) => ranks[index]! })).given[1]?.[0];
+
+  expect(await findSecondsFirst([1, 2, 3, Infinity])).toBe("d");
+  expect(await findSecondsFirst([1, 1, 2, Infinity])).toBe("b");
+});

@@ -37,7 +37,8 @@ export interface QueueOptions<Result> {
  * - `first` goes in order, so that the first verdict arrives early. Once only test cases of rank `Infinity` are left,
  *   it takes the longest.
  * - `longest` takes the longest, so that no worker is left alone with a slow test case at the end. If there are ranks,
- *   it goes in order as long as putting off the longest test case wouldn't delay the end of the grade.
+ *   it goes in order as long as putting off the longest test case wouldn't delay the end of the grade. A first grade
+ *   has no times, so once the first rank is under way, it takes the last test case, which usually combines all faults.
  */
 export type PickOrder = "first" | "longest";
 
@@ -50,6 +51,8 @@ export class TestCaseQueue<Result> {
   /** The indexes that no worker has taken yet, in the order in which they are needed. */
   private pendingIndexes: number[] = [];
   private workerCount = 0;
+  /** The rank of the test cases that a learner is waiting for. */
+  private firstRank = Infinity;
 
   constructor(options: QueueOptions<Result>) {
     this.options = options;
@@ -93,12 +96,18 @@ export class TestCaseQueue<Result> {
   private take(order: PickOrder): number {
     const timeOf = (index: number) => this.options.times.get(itemAt(this.names, index)) ?? 0;
     const first = firstOf(this.pendingIndexes);
+    this.firstRank = Math.min(this.firstRank, this.rankOf(first));
     const longest = this.pendingIndexes.reduce((best, index) => (timeOf(index) > timeOf(best) ? index : best));
 
     // The longest can wait if it still fits into a worker's share of the remaining work.
     const canWait = timeOf(first) + timeOf(longest) <= sum(this.pendingIndexes, timeOf) / this.workerCount;
     const goesInOrder = order === "first" || (this.options.rank !== undefined && canWait);
-    const next = goesInOrder && this.rankOf(first) < Infinity ? first : longest;
+    const byTime = goesInOrder && this.rankOf(first) < Infinity ? first : longest;
+
+    const last = this.names.length - 1;
+    const isAwaited = this.options.rank !== undefined && this.rankOf(first) <= Math.max(this.firstRank, -1);
+    const isFirstGrade = timeOf(longest) === 0 && this.pendingIndexes.includes(last);
+    const next = order === "longest" && isFirstGrade && !isAwaited ? last : byTime;
 
     this.pendingIndexes = this.pendingIndexes.filter((index) => index !== next);
     return next;
