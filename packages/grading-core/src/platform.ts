@@ -49,7 +49,7 @@ export interface Platform {
   /** Returns a function that displays a line of progress, prefixed with `name`. */
   progress(name: string, settings: GradeSettings): (text: string) => void;
   /** Receives a sentence on what in the code makes its grade slow, once per search that it slows down. */
-  reportSlowness?(target: TargetRef, cause: string): void;
+  reportSlowness?(target: TargetRef, cause: string, slips?: readonly string[]): void;
 }
 
 let currentPlatform: Platform | undefined;

@@ -92,7 +92,7 @@ providePlatform({
   surroundings: nodeHostEnvironment,
   turn: () => new Promise<void>((resolve) => setImmediate(resolve)),
   progress: createProgressLine,
-  reportSlowness: (target, cause) => onSlowness?.(target, cause),
+  reportSlowness: (target, cause, slips) => onSlowness?.(target, cause, slips),
 });
 
 const throttleMs = 100;

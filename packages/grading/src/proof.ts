@@ -1,13 +1,18 @@
 /** What a passing grade has established, and how: read from the searches in the requirements' records. */
 
 import type { RequirementRecord } from "@workbook/grading-core";
-import { describeUnchecked, type SearchScope } from "@workbook/grading-core/internal";
+import { describeSlip, describeUnchecked, type SearchScope } from "@workbook/grading-core/internal";
 import { type BudgetName, describeFaultCount } from "@workbook/harness/internal";
 
-type PassedRecord = Pick<RequirementRecord, "title" | "searches" | "scopes" | "complete" | "unproved" | "unchecked">;
+type PassedRecord = Pick<
+  RequirementRecord,
+  "title" | "searches" | "scopes" | "complete" | "unproved" | "unchecked" | "slips"
+>;
 type Exploration = Extract<SearchScope, { kind: "exploration" }>;
 
 export interface Proof {
+  /** Likely oversights in the code, which the requirements have passed all the same. */
+  readonly slips: readonly string[];
   /** The searches that visited every reachable state, and the sum of their states. */
   readonly searches: number;
   readonly states: number;
@@ -31,6 +36,7 @@ export function summarizeProof(records: readonly PassedRecord[]): Proof {
   const sumSeen = (list: typeof searches) => list.reduce((sum, { seen }) => sum + seen, 0);
 
   return {
+    slips: [...new Set(records.flatMap(({ slips = [] }) => slips.map(describeSlip)))],
     searches: exhausted.length,
     states: sumSeen(exhausted),
     faults: listFaults(exhausted),

@@ -77,11 +77,11 @@ export class SeedRunner {
     seedOptions: SeedOptions = {},
     createRun = (setup: RunSetup) => new SimulatedRun(setup),
   ): Promise<SeedResult> {
-    return this.runChecked(seed, seedOptions, (setup) => this.allowOvertime(createRun(setup)));
+    return this.runChecked(seed, seedOptions, (setup) => this.setLimits(createRun(setup)));
   }
 
   record(seed: number, createRun = (setup: RunSetup) => new SimulatedRun(setup)): Promise<Recording> {
-    return this.runRecorded(seed, (setup) => this.allowOvertime(createRun(setup)));
+    return this.runRecorded(seed, (setup) => this.setLimits(createRun(setup)));
   }
 
   /** Runs a script, and records the moves that were enabled. */
@@ -91,7 +91,7 @@ export class SeedRunner {
 
   /** Runs a script that the shrinker has edited, and gives its moves new times. */
   retime(seed: number, plan: RetimingPlan): Promise<Recording> {
-    return this.runRecorded(seed, (setup) => this.allowOvertime(new RetimedRun(setup, plan)), { reusesSteps: true });
+    return this.runRecorded(seed, (setup) => this.setLimits(new RetimedRun(setup, plan)), { reusesSteps: true });
   }
 
   /** A runner that repeats this run. */
@@ -99,8 +99,9 @@ export class SeedRunner {
     return options ? new SeedRunner(this.cluster, options) : this;
   }
 
-  private allowOvertime(run: SimulatedRun): SimulatedRun {
+  private setLimits(run: SimulatedRun): SimulatedRun {
     run.waitsForGoals = this.options.waitsForGoals ?? false;
+    run.eventBudget = this.options.eventBudget ?? Infinity;
     return run;
   }
 

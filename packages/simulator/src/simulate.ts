@@ -7,6 +7,7 @@ import { describeEnding } from "./run-ending.ts";
 import { type SeedResult, SeedRunner } from "./seed-runner.ts";
 import { yieldInterval } from "./simulated-run.ts";
 import {
+  completeConfig,
   describeSampling,
   formatCount,
   type SampledCoverage,
@@ -43,18 +44,30 @@ export async function simulateWith(
   const outcome = violation ? "violated" : outcomeWithoutViolation;
 
   const { samples } = batch;
-  const reachedGoals = new Set(samples.flatMap((sample) => [...sample.reachedGoals]));
-  const sightings = samples.map((sample) => sample.sightings);
   return {
     outcome,
     setting: simulationSetting(cluster, options),
     ...(violation && { violation }),
-    unreached: (options.sometimes ?? []).map(({ name }) => name).filter((name) => !reachedGoals.has(name)),
-    ...(options.witness && { unchecked: checkWitness(options.witness, sightings) }),
+    ...listGaps(batch, options),
     todos: [...new Set(samples.flatMap(({ todo }) => todo ?? []))],
     notes: violation ? describeShrinking(violation) : [],
     coverage: summarizeCoverage(outcome, describeSampling(options), samples),
     runs: samples.map(({ seed, events, virtualMs, digest }) => ({ seed, events, virtualMs, digest })),
+  };
+}
+
+function listGaps(
+  { samples, skipped }: SeedBatch,
+  options: SimulateOptions,
+): Pick<Simulation, "unreached" | "unchecked"> {
+  // A skipped run might have reached any goal.
+  if (skipped > 0) return { unreached: [], unchecked: [{ code: "runs-skipped", skipped }] };
+
+  const reachedGoals = new Set(samples.flatMap((sample) => [...sample.reachedGoals]));
+  const sightings = samples.map((sample) => sample.sightings);
+  return {
+    unreached: (options.sometimes ?? []).map(({ name }) => name).filter((name) => !reachedGoals.has(name)),
+    ...(options.witness && { unchecked: checkWitness(options.witness, sightings) }),
   };
 }
 
@@ -67,6 +80,8 @@ export function simulationSetting(cluster: Cluster, options: Omit<SimulateOption
 class SeedBatch {
   /** The runs that count: all, or those up to the first that failed. */
   samples: readonly SeedResult[] = [];
+  /** The runs that the budget has cut short or left out. */
+  skipped = 0;
   private failedRun: SeedResult | undefined;
   /** A seed that ran differently with fresh modules. */
   private nondeterministicSeed: number | undefined;
@@ -91,17 +106,34 @@ class SeedBatch {
     const concurrency = Math.min(this.options.executor.lanes, this.seeds.length);
     await Promise.all(Array.from({ length: concurrency }, () => this.runWorker()));
 
-    this.failedRun = this.results[this.firstFailedIndex];
-    const expectedCount = Math.min(this.firstFailedIndex + 1, this.seeds.length);
+    const affordableCount = this.countAffordable();
+    this.failedRun = this.firstFailedIndex < affordableCount ? this.results[this.firstFailedIndex] : undefined;
+    const expectedCount = Math.min(this.firstFailedIndex + 1, affordableCount);
     this.samples = this.seeds.slice(0, expectedCount).flatMap((_, index) => this.results[index] ?? []);
     this.wasAborted = this.samples.length < expectedCount;
+    if (this.failedRun) return;
 
-    await this.audit();
+    this.skipped = this.seeds.length - affordableCount + this.samples.filter((run) => this.isCutShort(run)).length;
+    if (this.skipped === 0) await this.audit();
   }
 
-  /** True if every seed ran to its end without a failure. */
+  /** Goes by the order of the seeds, so that it doesn't matter how many ran at once. */
+  private countAffordable(): number {
+    let eventsLeft = this.options.eventBudget ?? Infinity;
+    let count = 0;
+    for (; count < this.seeds.length && eventsLeft > 0; count++) eventsLeft -= this.results[count]?.events ?? 0;
+    return count;
+  }
+
+  private isCutShort({ ending, events }: SeedResult): boolean {
+    const { eventBudget = Infinity } = this.options;
+    return ending === "events" && events >= eventBudget && eventBudget < completeConfig(this.options).bound.events;
+  }
+
+  /** True if every seed within the budget ran to its end without a failure. */
   get isComplete(): boolean {
-    const hasUnfinishedRun = this.samples.some(({ ending }) => ending === "events" || ending === "stopped");
+    const judgedRuns = this.samples.filter((run) => !this.isCutShort(run));
+    const hasUnfinishedRun = judgedRuns.some(({ ending }) => ending === "events" || ending === "stopped");
     return !this.wasAborted && !this.failedRun && !hasUnfinishedRun;
   }
 
@@ -117,7 +149,9 @@ class SeedBatch {
   }
 
   private get hasSeedsToRun(): boolean {
-    return this.nextIndex < Math.min(this.seeds.length, this.firstFailedIndex) && !this.options.signal?.aborted;
+    const { eventBudget = Infinity, signal } = this.options;
+    const isStopped = this.events >= eventBudget || signal?.aborted;
+    return this.nextIndex < Math.min(this.seeds.length, this.firstFailedIndex) && !isStopped;
   }
 
   private async runWorker(): Promise<void> {
@@ -152,7 +186,7 @@ class SeedBatch {
    */
   private async audit(): Promise<void> {
     const last = this.results[this.seeds.length - 1];
-    if (!last || this.failedRun || this.options.audits === false || this.options.signal?.aborted) return;
+    if (!last || this.options.audits === false || this.options.signal?.aborted) return;
 
     const rerun = await this.runner.forResult(last).run(last.seed, { fresh: true, hashesEffects: true });
     if (rerun.ending === "stopped") return;

@@ -61,6 +61,8 @@ export class SimulatedRun implements Driver {
   onHealing: (() => void) | undefined;
   /** Continues past the healing phase while a goal is missing. */
   waitsForGoals = false;
+  /** Ends the run without a verdict. Unlike a lower bound, it leaves the overtime as it is. */
+  eventBudget = Infinity;
   private overtimeEventLimit: number | undefined;
   /** Events so far: starts, deliveries, timers, retransmissions, recoveries and heals. */
   events = 0;
@@ -210,7 +212,7 @@ export class SimulatedRun implements Driver {
   protected get stopReason(): RunEnding | undefined {
     if (this.checker.violation) return "broken";
     if (this.cluster.todo !== undefined) return "todo";
-    return this.events >= this.config.bound.events ? "events" : undefined;
+    return this.events >= Math.min(this.config.bound.events, this.eventBudget) ? "events" : undefined;
   }
 
   /** Stops injecting faults, heals the partition and recovers all nodes. */

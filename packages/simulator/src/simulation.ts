@@ -75,6 +75,11 @@ export interface SimulateOptions extends SimulationConfig {
   readonly excuses?: readonly string[];
   /** Repeats the last seed with fresh modules, to detect nondeterministic nodes. Default: true. */
   readonly audits?: boolean;
+  /**
+   * No seed counts once the earlier ones have taken this many events, and no run goes beyond it. What that leaves out
+   * is reported as `unchecked`. @internal
+   */
+  readonly eventBudget?: number | undefined;
   /** The budget for shrinking. It counts events rather than time, so that the result is the same on every machine. */
   readonly shrinkingEvents?: number;
   /**

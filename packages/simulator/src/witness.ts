@@ -23,6 +23,7 @@ export interface Witness {
 export type Unchecked =
   | { readonly code: "witness-not-reached"; readonly witness: string; readonly seen: number; readonly needed: number }
   | { readonly code: "faults-skipped"; readonly skipped: number }
+  | { readonly code: "runs-skipped"; readonly skipped: number }
   | { readonly code: "count-not-exceeded"; readonly count: number; readonly skipped: number; readonly planned: number };
 
 /** A run stops waiting for its witness after this many events. */

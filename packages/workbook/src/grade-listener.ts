@@ -3,6 +3,11 @@ import type { RequirementRecord } from "@workbook/grading";
 import type { Feedback } from "@workbook/grading/feedback";
 import type { GradeRun } from "@workbook/grading/run";
 
+interface Slowness extends Pick<RequirementRecord, "exercise" | "target"> {
+  readonly cause: string;
+  readonly slips?: readonly string[] | undefined;
+}
+
 /** A grade that ran to its end. */
 export interface FinishedGrade {
   readonly run: GradeRun;
@@ -23,6 +28,6 @@ export interface GradeListener {
    */
   failure(feedback: Feedback): void;
   /** Receives what in the code makes its grade slow, at most once per exercise and target. */
-  slow(slowness: Pick<RequirementRecord, "exercise" | "target"> & { readonly cause: string }): void;
+  slow(slowness: Slowness): void;
   end(grade: FinishedGrade): void;
 }

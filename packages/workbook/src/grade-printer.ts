@@ -131,13 +131,13 @@ export class GradePrinter implements GradeListener {
   }
 
   slow(slowness: Parameters<GradeListener["slow"]>[0]): void {
-    const { exercise, target, cause } = slowness;
+    const { exercise, target, cause, slips } = slowness;
     if (this.heading === undefined) this.enterExercise(slowness);
     // A worker may already be at the next exercise.
     const prefix = this.heading === `${exercise} ${target}` ? "" : `${dim(`${exercise}:`)} `;
 
     this.clearSummary();
-    this.host.write(`${indented(prefix + slownessText(cause), 2)}\n`);
+    this.host.write(`${indented(prefix + slownessText(cause, slips), 2)}\n`);
     if (!this.listsAll && this.group.length > 0) this.redrawSummary();
   }
 

@@ -13,6 +13,7 @@ import {
   failedToLoad,
   listCauseLines,
   type ShownFailure,
+  summarizeProof,
   todoAdvice,
 } from "@workbook/grading/feedback";
 import {
@@ -94,9 +95,8 @@ function labelled(label: string, text: string): string {
   return `${`${label}:`.padEnd(10)}${text}`;
 }
 
-export function slipLines(failure: Explanation): string[] {
-  const slips = listCauseLines(failure).filter(({ kind }) => kind === "slip");
-  return slips.map(({ label, text }) => `${bold(yellow(label))} ${text}`);
+export function slipLines({ slips }: Pick<Explanation, "slips">): string[] {
+  return slips.map((slip) => `${bold(yellow("Likely slip:"))} ${slip}`);
 }
 
 /** A failure's notes, and the rules of the lesson that it breaks with their hints, or else the broken guarantee. */
@@ -167,10 +167,12 @@ export function closingText(grade: ExerciseGrade): string {
   if (next === "fix") return opening + summary + positionText(feedback);
 
   const debriefs = records.map((record) => formatDebrief(record).join("\n"));
+  const slips = slipLines(summarizeProof(records));
+  const notes = [describeUnproved(records), ...formatUnchecked(records).map((line) => dim(`note: ${line}`))];
   const remarks =
     next === "write"
       ? [[...positionLines(feedback), describeTodo(root, feedback.todo, target), todoAdvice].join("\n")]
-      : [describeUnproved(records), ...formatUnchecked(records).map((line) => dim(`note: ${line}`)), ...debriefs];
+      : [...slips, ...notes, ...debriefs];
   return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
 }
 
@@ -208,8 +210,8 @@ export function gradeText(
 }
 
 /** Says why a grade that is still running takes longer than usual. */
-export function slownessText(cause: string): string {
-  return dim(`This grade takes longer than usual: ${cause}`);
+export function slownessText(cause: string, slips: readonly string[] = []): string {
+  return [...slipLines({ slips }), dim(`This grade takes longer than usual: ${cause}`)].join("\n");
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */

@@ -2,6 +2,7 @@
  * A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them
  * after a run.
  */
+
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
@@ -34,6 +35,7 @@ import { recordGrade } from "../progress.ts";
 import { describeStarterEdits } from "../update/original-starter.ts";
 import { describeVanishedWork } from "../update/vanished-work.ts";
 import { fitSummary } from "./fit-summary.ts";
+import { listPassedSlips } from "./passed-slips.ts";
 import { findUiOrigin } from "./run-pages.ts";
 
 /** The results of an exercise's requirements. */
@@ -110,7 +112,7 @@ export class Scoreboard implements Reporter {
     const skipped = modules.filter((module) => module.meta().firstTodo !== undefined);
     if (reason === "interrupted" || scores.length + skipped.length === 0) return;
 
-    const notes = scores.flatMap(({ records }) => formatUnchecked(records));
+    const notes = scores.flatMap(({ records }) => [...listPassedSlips(records), ...formatUnchecked(records)]);
     for (const { records, target } of scores) notes.push(...(await remarks.describe(records, target)));
     notes.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
 

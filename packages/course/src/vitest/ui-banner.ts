@@ -2,6 +2,7 @@
  * The status banner of the Vitest UI. It shows the score, and replaces the UI's own "All tests passed", which the UI
  * also shows for tests that were skipped or have not run.
  */
+
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { stripVTControlCharacters } from "node:util";
 import type { RequirementRecord } from "@workbook/grading";
@@ -11,6 +12,7 @@ import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
+import { listPassedSlips } from "./passed-slips.ts";
 import { identifyRun, overviewQuery, toRunPagesPath } from "./run-pages.ts";
 import { advise, describeCause, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
@@ -118,8 +120,10 @@ function describeTest(test: TestCase): Banner {
   const picture = findPicture(test.module, record);
 
   switch (result.state) {
-    case "passed":
-      return { tone: "passed", lines: ["Passed", ...(record ? [describeProof(record)] : []), ...scores], picture };
+    case "passed": {
+      const findings = record ? [...listPassedSlips([record]), describeProof(record)] : [];
+      return { tone: "passed", lines: ["Passed", ...findings, ...scores], picture };
+    }
     case "failed":
       return { tone: "failed", lines: ["Failed", ...(record?.run ? explainRun(record) : []), ...scores], picture };
     case "skipped":

@@ -13,6 +13,8 @@ interface HistoryStep {
   readonly handler: string;
   /** True if the input ended a call. */
   readonly endsCall?: boolean;
+  /** How many sleeps are running. */
+  readonly sleeps?: number;
   readonly fields: string;
   readonly log: readonly Plain[];
   /** True if the time influences what the node does. */
@@ -42,12 +44,15 @@ export async function replayHistory(node: NodeId, inputs: readonly Input[], exec
 
   const start = inputs[0];
   let log: readonly Plain[] = start?.kind === "start" ? start.log : [];
+  let sleeps = 0;
   const steps = results.map((result, index) => {
     const { effects, fields, readsClock, waiting = "" } = { ...result, ...result.effective };
     log = effects.reduce(applyToLog, log);
+    sleeps += effects.filter(({ kind }) => kind === "sleep").length - Number(inputs[index]?.kind === "wake");
     return {
       handler: describeInput(inputs[index]!),
       endsCall: ["reply", "expire"].includes(inputs[index]!.kind),
+      sleeps,
       fields,
       log,
       readsClock,

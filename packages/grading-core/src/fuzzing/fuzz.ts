@@ -55,8 +55,11 @@ export const checkerLimits = ["endless-loop", "too-large", "never stops sending"
 /** On a slower network, a large cluster always has some late message, and no run succeeds. */
 const largeClusterNetwork = { latency: uniform(0, 0.01) };
 
-/** The trials end early once those that hit a limit of the checker have taken this many events. */
-const maxInconclusiveEvents = 2_000_000;
+/**
+ * The regular trials share a budget of this many events each, and none gets more than half of it. Code that polls
+ * without a pause would otherwise take millions.
+ */
+const eventsPerTrial = 25_000;
 
 /** Shrinking a failing run takes a few seconds at most. */
 const shrinkingEvents = 200_000;
@@ -178,49 +181,50 @@ export async function fuzzTarget({ testCase, log, signal }: SearchContext, optio
   const graded = { ...testCase.graded, setting: undefined };
   const trialContext = { testCase: { ...testCase, graded }, log: trialLog, signal };
 
-  const unreached = await runRegularTrials(trialContext, options);
+  const gaps = await runRegularTrials(trialContext, options);
   await shrinkLastFailure(trialContext, options);
   const hasHeld = trialLog.searches.at(-1)?.result.outcome === "held" && trialLog.todos.length === 0;
-  if (hasHeld && depth !== "glance") await stressTest(trialContext, options);
+  if (hasHeld && !gaps.unchecked && depth !== "glance") await stressTest(trialContext, options);
 
   const last = trialLog.searches.at(-1);
   if (!last) return emptySimulation(setting);
 
   const trialResults = trialLog.searches.map((search) => search.result as Simulation);
-  const result = { ...mergeResults(trialResults), setting, unreached };
+  const result = { ...mergeResults(trialResults), setting, ...gaps };
   log.searches.push({ ...last, result, scope, elapsedMs: sum(trialLog.searches, ({ elapsedMs }) => elapsedMs) });
   return result;
 }
 
-/** Runs the regular trials until one fails, and returns the `sometimes` goals that none of them reached. */
-async function runRegularTrials(context: SearchContext, options: FuzzOptions): Promise<string[]> {
+/** The `sometimes` goals that no trial has reached, and the runs that the budget has left out. */
+type Gaps = Pick<Simulation, "unreached" | "unchecked">;
+
+/** Runs the regular trials until one fails. */
+async function runRegularTrials(context: SearchContext, options: FuzzOptions): Promise<Gaps> {
   const { testCase, log, signal } = context;
   const isSmokeRun = testCase.graded.depth === "glance";
-  const goals = new Set<string>();
-  const reachedGoals = new Set<string>();
-  let inconclusiveEvents = 0;
+  const isReached = new Map<string, boolean>();
+  const budget = Math.max(eventsPerTrial * (options.clusters + extremes.clusters), options.bound?.events ?? 0);
+  let eventsLeft = budget;
+  let skipped = 0;
 
-  for (const trial of generateRegularTrials(options)) {
-    const result = await simulateTrial(context, trial);
+  for (const [cluster, simulation, scenario] of generateRegularTrials(options)) {
+    const eventBudget = Math.min(eventsLeft, budget / 2);
+    const result = await simulateTrial(context, [cluster, { ...simulation, eventBudget }, scenario]);
+    eventsLeft -= result.coverage.events;
+    skipped += sum(result.unchecked ?? [], (gap) => (gap.code === "runs-skipped" ? gap.skipped : 0));
 
-    const [, { sometimes = [] }] = trial;
-    for (const { name } of sometimes) {
-      goals.add(name);
-      if (!result.unreached.includes(name)) reachedGoals.add(name);
-    }
+    for (const { name } of simulation.sometimes ?? [])
+      isReached.set(name, isReached.get(name) || !result.unreached.includes(name));
 
     // A cluster that exceeds a limit of the checker is inconclusive. It is ignored if an earlier cluster has passed.
     const isInconclusive = result.outcome === "bounded" && !signal.aborted && log.searches.length > 1;
     const hasPassed = result.outcome === "held" && result.todos.length === 0;
-    if (isInconclusive) {
-      log.searches.pop();
-      inconclusiveEvents += result.coverage.events;
-      // The trials that are left out might have reached any goal.
-      if (inconclusiveEvents >= maxInconclusiveEvents) return [];
-    } else if (!hasPassed || isSmokeRun) break;
+    if (isInconclusive) log.searches.pop();
+    else if (!hasPassed || isSmokeRun) break;
   }
 
-  return [...goals].filter((name) => !reachedGoals.has(name));
+  const unreached = [...isReached.keys()].filter((name) => !isReached.get(name));
+  return { unreached, ...(skipped > 0 && { unchecked: [{ code: "runs-skipped", skipped }] }) };
 }
 
 /** Points out two confusable node names, which a reader of the run could mistake for one. */

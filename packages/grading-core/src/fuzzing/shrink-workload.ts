@@ -116,6 +116,7 @@ function restrictTo(property: string, options: SimulationOptions): SimulationOpt
     // A run that hasn't reached its goals may continue up to the bound, so lowering it could fail slow, correct code.
     ...(!isGoal && { bound: { events: budget.eventsPerRun } }),
     excuses: names.filter((name) => name !== property),
+    eventBudget: budget.searchEvents,
     sometimes: [],
     audits: false,
     shrinkingEvents: budget.shrinkingEvents,

@@ -75,7 +75,7 @@ export interface RequirementRecord extends RequirementResult {
   readonly faultCode?: string | undefined;
   /** A table that the requirement's body returned for the learner to read. Only a passed requirement has one. */
   readonly debrief?: Debrief | undefined;
-  /** Likely oversights in the code, such as a missing `await`. Only a failure has them. */
+  /** Likely oversights in the code, such as a missing `await`. They never affect the points. */
   readonly slips?: readonly Slip[] | undefined;
   /** The counterexample, or the run of a script. */
   readonly run?: Trace | undefined;

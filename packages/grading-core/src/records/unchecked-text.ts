@@ -10,6 +10,8 @@ export function describeUnchecked(gap: Unchecked): string {
       return `${gap.witness} occurred only ${formatCount(gap.seen)} of the ${formatCount(gap.needed)} times planned.`;
     case "faults-skipped":
       return `the checker's budget ran out with at least ${formatCount(gap.skipped)} of its long faults untried.`;
+    case "runs-skipped":
+      return `the code takes so many events that the checker's budget ran out, with ${formatCount(gap.skipped)} of its random runs unfinished.`;
     case "count-not-exceeded":
       return (
         `${gap.skipped} of ${gap.planned} long faults stopped short of ${formatCount(gap.count)} retries, ` +

@@ -67,20 +67,20 @@ export async function runTestCase(
 }
 
 /**
- * Adds the code's slips to a failure, and the exercise's label table to a run, so that it reads the same wherever it is
+ * Adds the code's slips to a verdict, and the exercise's label table to a run, so that it reads the same wherever it is
  * drawn.
  */
 async function annotate(record: RequirementRecord, testCase: TestCase): Promise<RequirementRecord> {
   const { run, status, fault } = record;
-  const isFailure = status === "failed" || fault === "unfinished";
-  if (!run && !isFailure) return record;
+  const showsSlips = status === "passed" || status === "failed" || fault === "unfinished";
+  if (!run && !showsSlips) return record;
 
   // The verdict already reports code that doesn't load.
   const code = await platform()
     .load(testCase)
     .catch(() => undefined);
   const labeled = run && !run.labels && code?.labels ? { ...record, run: { ...run, labels: code.labels } } : record;
-  return isFailure && code?.slips ? { ...labeled, slips: code.slips } : labeled;
+  return showsSlips && code?.slips ? { ...labeled, slips: code.slips } : labeled;
 }
 
 function describeStop({ currentStates, searches }: SearchLog): string {

@@ -15,6 +15,7 @@ import { noFaults } from "@workbook/simulator/internal";
 import { renamedSuffix } from "../compat.ts";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
+import { describeSlip } from "../records/slip-text.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 import type { Depth } from "../settings.ts";
 import { testRandomly } from "../unbounded/fallback-testing.ts";
@@ -81,7 +82,7 @@ async function exploreOrTest(
   if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
   const history = widening.history ?? result.longest;
   const growth = history && findGrowth(history, code, widening.isEndless ? "pumped" : "searched");
-  if (growth) platform().reportSlowness?.(testCase, growth.text);
+  if (growth) platform().reportSlowness?.(testCase, growth.text, code.slips?.map(describeSlip));
 
   showProgress("the search can't finish, so the checker is trying long random runs");
   return testRandomly({
@@ -90,6 +91,7 @@ async function exploreOrTest(
     result,
     history,
     growth,
+    hasPiledUp: widening.hasPiledUp,
     executor,
     code,
     budget,

@@ -12,6 +12,8 @@ import type { Cluster, Executor, StepRequest } from "@workbook/harness";
  * that must be replayed first.
  */
 const workPerStep = 20;
+/** That covers printing a state of the usual length. Each further `perUnit` characters cost a unit. */
+const stateLength = { usual: 1_000, perUnit: 50 };
 
 /** The total work for a requirement's searches, unless one of them sets a higher bound on its states. */
 const searchWork = 1_200_000;
@@ -34,6 +36,13 @@ export class WorkBudget {
   private readonly steps = new Map<string, number>();
   /** Multiplies all allowances. A test lowers it, to show that no grade depends on them. */
   scale = 1;
+  private witnessBudget: WorkBudget | undefined;
+
+  /** The separate budget that all of the requirement's searches for a witness share. */
+  get forWitnesses(): WorkBudget {
+    this.witnessBudget ??= new WorkBudget();
+    return this.witnessBudget;
+  }
 
   /** The work that the next search may do. */
   allowSearch(statedStates = 0): number {
@@ -69,16 +78,18 @@ export function withoutExtraStates(bound: ExploreOptions["bound"]): NonNullable<
  *
  * @param minWork the work that the search may do even if the budget is used up
  * @param isObsolete stops the search by returning true
+ * @param isEndless cuts its share to the minimum by returning true
  */
 export async function exploreWithin(
   budget: WorkBudget,
   cluster: Cluster,
   options: ExploreOptions,
-  { minWork = 0, isObsolete = (): boolean => false },
+  { minWork = 0, isObsolete = (): boolean => false, isEndless = (): boolean => false },
 ): Promise<Exploration> {
   const { bound, signal } = options;
   const share = Math.max(minWork, budget.allowSearch(bound?.states));
-  const lastWork = budget.searched + share;
+  const startWork = budget.searched;
+  const isSpent = () => budget.searched - startWork > (isEndless() ? budget.scale * minSearchWork : share);
   const isStopped = () => isObsolete() || signal?.aborted === true;
   // Bound the executions too: the signal is only polled between batches of steps, and one batch can be larger than all
   // before it. Each execution is charged as two steps.
@@ -98,7 +109,7 @@ export async function exploreWithin(
     bound: { ...bound, executions: Math.min(executions, bound?.executions ?? Infinity) },
     signal: {
       get aborted() {
-        return isStopped() || budget.searched > lastWork;
+        return isStopped() || isSpent();
       },
     },
     onProgress: (progress) => {
@@ -127,11 +138,17 @@ export class MeteredExecutor implements Executor {
     this.budget = budget;
   }
 
-  execute(requests: readonly StepRequest[]): ReturnType<Executor["execute"]> {
+  async execute(requests: readonly StepRequest[]): ReturnType<Executor["execute"]> {
     for (const request of requests) {
       this.budget.searched += workPerStep + request.history.length;
       if (request.history.length > (this.longest?.history.length ?? 0)) this.longest = request;
     }
-    return this.executor.execute(requests);
+
+    const results = await this.executor.execute(requests);
+    for (const { fields, waiting, identity = waiting ?? "" } of results) {
+      const excess = Math.max(0, fields.length + identity.length - stateLength.usual);
+      this.budget.searched += Math.floor(excess / stateLength.perUnit);
+    }
+    return results;
   }
 }

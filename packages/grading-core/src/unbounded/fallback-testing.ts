@@ -59,6 +59,8 @@ export interface UnfinishedSearch {
   /** A history of a node that shows what grows. */
   readonly history: LongHistory | undefined;
   readonly growth: Growth | undefined;
+  /** True if a node started timers or calls faster than they ended. */
+  readonly hasPiledUp: boolean;
   readonly executor: TargetExecutor;
   readonly code: TargetCode;
   readonly budget: WorkBudget;
@@ -112,10 +114,14 @@ function describeUnchecked(goals: readonly string[]): string {
   return goals.length === 0 ? "" : ` The checker couldn't tell whether any run leads to ${names}.`;
 }
 
-/** The runs can miss a limit, so code with both a growing value and a limit is never told that all is well. */
-function describePass(growth: Growth | undefined, { limitChecks = [] }: TargetCode): string {
+/**
+ * Code with a likely slip is never told that all is well. Nor is code with both a growing value and a limit, since the
+ * runs can miss a limit.
+ */
+function describePass(growth: Growth | undefined, { limitChecks = [], slips = [] }: TargetCode): string {
   const passed = "passed with full points";
-  const isFine = `${passed}, and you don't need to change anything`;
+  const isSuspicious = slips.length > 0 || growth?.isSuspicious;
+  const isFine = isSuspicious ? passed : `${passed}, and you don't need to change anything`;
   if (!growth) return `${isFine}: the search was just too large to finish.`;
 
   if (growth.check) {
@@ -154,6 +160,8 @@ class RandomTester {
     const goals = (spec.sometimes ?? []).map(({ name }) => name);
     const hasWitness = () => goals.some((name) => this.reachedGoals.has(name) || !result.unreached.includes(name));
     if (goals.length === 0 || hasWitness() || this.todos.length > 0) return {};
+    // A search for a witness would pile them up too.
+    if (this.search.hasPiledUp) return { unchecked: goals };
 
     const witness = await findWitness({ ...this.search, provided: code.labels?.provided ?? [] });
     if (witness.kind === "found") return {};
@@ -262,8 +270,8 @@ class RandomTester {
     const run = new LongRun(cluster, spec, plan, liveRun);
     await run.run().finally(() => liveRun.close());
 
-    const { checker, todo, choices } = run.walk;
-    budget.spendSteps(kind, stepsPerRun + choices.length);
+    const { checker, todo, work } = run.walk;
+    budget.spendSteps(kind, stepsPerRun + work);
     this.runs++;
     for (const name of checker.reached) this.reachedGoals.add(name);
     if (todo !== undefined && !this.todos.includes(todo)) this.todos.push(todo);

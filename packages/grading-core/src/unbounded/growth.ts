@@ -63,6 +63,8 @@ export interface Growth {
   readonly check: LimitCheck | undefined;
   /** True if only the ids of calls grow. */
   readonly isOfCalls: boolean;
+  /** True if the cause is more likely a bug than a design. */
+  readonly isSuspicious?: boolean;
 }
 
 /**
@@ -78,8 +80,22 @@ export function findGrowth(
   const { steps, node } = history;
   const provided = code.labels?.provided ?? [];
   const isProvided = provided.includes(node) || provided.includes(readClassName(steps.at(-1)?.fields ?? ""));
+  return isProvided ? undefined : (findPiledSleeps(history, code) ?? findChangingPart(history, code, origin));
+}
+
+function findPiledSleeps({ node, steps }: LongHistory, code: Code): Growth | undefined {
+  const { sleeps = 0, fields = "" } = steps.at(-1) ?? {};
+  const location = sleeps >= minValues.pumped && code.changes({ className: readClassName(fields), method: "sleep" });
+  if (!location) return undefined;
+
+  const cause = `${node} starts a ctx.sleep (${location}) before its earlier ones have ended, so they pile up`;
+  return { text: `${cause}.`, cause, check: undefined, isOfCalls: false, isSuspicious: true };
+}
+
+function findChangingPart(history: LongHistory, code: Code, origin: keyof typeof minValues): Growth | undefined {
+  const { steps } = history;
   const minCount = minValues[repeatsRecord(history) ? "pumped" : origin];
-  if (isProvided || steps.length < minCount) return undefined;
+  if (steps.length < minCount) return undefined;
 
   // If the node reads the clock, that may explain the long history, so ignore parts that rarely change.
   const readsClock = steps.at(-1)?.readsClock ?? false;

@@ -55,6 +55,8 @@ const describedRounds = 6;
  * before it.
  */
 const maxDelayMs = 1e290;
+/** A stall also ends once a node has this many timers running, because each makes every step slower. */
+const maxTimers = 50;
 
 export class LongRun {
   readonly walk: RandomWalk;
@@ -161,7 +163,8 @@ export class LongRun {
       const spontaneousChoices = enabledChoices.filter((choice) => isSpontaneous(choice) && !isDelayed(choice));
       const choice = enabledChoices.find(isLost) ?? rng.oneOf(spontaneousChoices);
       const isPastDeadline = walk.model.nodes.some(({ local }) => local.clock > (plan.untilMs ?? Infinity));
-      if (!choice || isPastDeadline) return;
+      const hasPiledUp = walk.model.nodes.some(({ local }) => local.timers.length > maxTimers);
+      if (!choice || isPastDeadline || hasPiledUp) return;
 
       if ("node" in choice) this.rounds++;
       if (plan.rounds - this.rounds < describedRounds) this.stallSignature.add(this.describe(choice));
@@ -210,7 +213,7 @@ export class LongRun {
     let grace = graceSteps;
 
     for (let stepsLeft = 2_000 + 2 * startStep; stepsLeft > 0; stepsLeft--) {
-      const allowedChoices = walk.enabledChoices.filter(isAllowed);
+      const allowedChoices = walk.calmChoices.filter(isAllowed);
       if (allowedChoices.length === 0 || grace > 0) unmetChecks = checks;
       if (allowedChoices.length === 0) break;
 

@@ -52,6 +52,8 @@ export interface Pump {
   readonly variesDelays: boolean;
   /** True if the state still changed at the end. */
   readonly isEndless: boolean;
+  /** True if the node started timers or calls faster than they ended. Widening can't leave those out. */
+  readonly pilesUp: boolean;
   /** True for a pump of duplicates, and false for one of retries. */
   readonly repeatsMessage: boolean;
 }
@@ -59,6 +61,8 @@ export interface Pump {
 /** An executor that keeps one sample of each kind of step. */
 export class StepSampler implements Executor {
   readonly samples = new Map<string, Sample>();
+  /** The most timers and calls that a node of each class has had running at once. */
+  readonly maxPending = new Map<string, number>();
   private readonly executor: Executor;
 
   constructor(executor: Executor) {
@@ -75,8 +79,11 @@ export class StepSampler implements Executor {
     const { input, history } = request;
     if (input.kind === "start" || !isComparable(result)) return;
 
+    const className = readClassName(result.fields);
+    this.maxPending.set(className, Math.max(this.maxPending.get(className) ?? 0, result.pending ?? 0));
+
     const effectNames = new Set(result.effects.map(nameOf));
-    const key = `${readClassName(result.fields)} ${nameOf(input)} ${[...effectNames]}`;
+    const key = `${className} ${nameOf(input)} ${[...effectNames]}`;
     const sample = this.samples.get(key) ?? { request, result, recurs: false };
     sample.recurs ||= history.includes(input);
     this.samples.set(key, sample);
@@ -118,7 +125,9 @@ export async function pump({ request, result }: Sample, executor: Executor, repe
   }
 
   const isEndless = results.length === length;
-  return { node, className: readClassName(result.fields), inputs, isEndless, repeatsMessage, ...analyzeSteps(results) };
+  const pilesUp = isEndless && (lastOf(results).pending ?? 0) - (result.pending ?? 0) >= minValues;
+  const className = readClassName(result.fields);
+  return { node, className, inputs, isEndless, pilesUp, repeatsMessage, ...analyzeSteps(results) };
 }
 
 /** The harness records what a suspended function awaits as `{ on: "call ID" }`. Each retry has a new id. */

@@ -14,6 +14,7 @@ import {
   toRuleViolation,
 } from "@workbook/harness/internal";
 import type { PropertyChecker } from "@workbook/simulator/internal";
+import { sum } from "../numbers.ts";
 
 /**
  * A restart may keep or lose each message that is waiting for the node, so each one doubles the number of choices.
@@ -21,12 +22,17 @@ import type { PropertyChecker } from "@workbook/simulator/internal";
  */
 const maxHeldMessages = 8;
 
+/** Listing the choices for this many timers takes as long as the rest of a step. */
+const timersPerStep = 8;
+
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */
 export class RandomWalk {
   readonly model: ClusterModel;
   readonly choices: Choice[] = [];
   readonly checker: PropertyChecker;
   todo: string | undefined;
+  /** The steps so far. One counts as several if timers have piled up. */
+  work = 0;
   readonly budgets: FaultBudgets;
   private readonly liveRun: LiveRun;
   /** True if a message may outlast its receiver's crash. */
@@ -41,10 +47,19 @@ export class RandomWalk {
 
   /** The choices that are possible next; none once the walk has failed. */
   get enabledChoices(): Choice[] {
+    return this.listChoices(this.budgets);
+  }
+
+  /** The same without new faults, which take most of the time to list. */
+  get calmChoices(): Choice[] {
+    return this.listChoices({ has: (name, location) => name === "restarts" && this.budgets.has(name, location) });
+  }
+
+  private listChoices(allowed: Pick<FaultBudgets, "has">): Choice[] {
     const { model, budgets } = this;
     if (this.checker.violation || this.todo !== undefined) return [];
 
-    const choices = choicesOf(model, budgets);
+    const choices = choicesOf(model, allowed);
     const mayBeLate = this.deliversAfterRestart && model.flight.held.size <= maxHeldMessages;
     return mayBeLate ? addLateChoices(choices, model, budgets) : choices;
   }
@@ -82,5 +97,6 @@ export class RandomWalk {
 
     this.budgets.spend(recordedChoice, location);
     this.choices.push(recordedChoice);
+    this.work += 1 + sum(this.model.nodes, ({ local }) => Math.floor(local.timers.length / timersPerStep));
   }
 }

@@ -25,6 +25,11 @@ const minWorkToPump = 10_000;
  * budget.
  */
 const workToConfirm = 1_000_000;
+/**
+ * Each running timer or call multiplies the states. If they pile up in a pump, and a node has this many in the search
+ * itself, the search won't finish.
+ */
+const maxPileUp = 8;
 
 /** What a widened search ignores in the nodes of one class. */
 interface Omissions {
@@ -47,11 +52,16 @@ export class Widening {
   history: LongHistory | undefined;
   /** True if the state still changed at the end of that pump. A capped backoff has settled by then. */
   isEndless = false;
+  /** True if timers or calls piled up in the last search. */
+  hasPiledUp = false;
   /** The pumps that found something. */
   private readonly pumps: Pump[] = [];
   private omissions = new Map<string, Omissions>();
+  /** The classes of the nodes whose timers or calls have piled up in a pump. */
+  private readonly pilingClasses = new Set<string>();
   private readonly budget: WorkBudget;
   private nextCheck = firstCheck;
+  private hasPumped = false;
   /** True once a widened search has turned out wrong. */
   private isRefuted = false;
 
@@ -83,6 +93,7 @@ export class Widening {
     const sampler = new StepSampler(options.executor);
     const startWork = budget.searched;
     const isObsolete = () => this.isRefuted || this.omissions !== omissions;
+    const isEndless = () => [...this.pilingClasses].some((name) => (sampler.maxPending.get(name) ?? 0) >= maxPileUp);
     const learn = () => this.learn(sampler, new MeteredExecutor(options.executor, budget), provided);
 
     const widenedOptions: ExploreOptions = {
@@ -94,15 +105,21 @@ export class Widening {
         if (omissions.size > 0) this.isRefuted = true;
       },
       pause: async () => {
-        const isCheckDue = budget.searched - startWork >= minWorkToPump && budget.searched >= this.nextCheck;
-        if (isCheckDue && !isObsolete()) await learn();
+        const hasSamples = budget.searched - startWork >= minWorkToPump;
+        if (hasSamples && this.isCheckDue(sampler) && !isObsolete()) await learn();
         await options.pause?.();
       },
     };
-    const exploration = await exploreWithin(budget, cluster, widenedOptions, { isObsolete });
+    const exploration = await exploreWithin(budget, cluster, widenedOptions, { isObsolete, isEndless });
 
-    if (exploration.outcome === "bounded" && !isObsolete()) await learn();
+    if (exploration.outcome === "bounded" && !isObsolete() && !isEndless()) await learn();
+    this.hasPiledUp = isEndless();
     return isObsolete() ? undefined : exploration;
+  }
+
+  private isCheckDue({ maxPending }: StepSampler): boolean {
+    const mayPileUp = !this.hasPumped && Math.max(...maxPending.values()) >= maxPileUp;
+    return mayPileUp || this.budget.searched >= this.nextCheck;
   }
 
   /**
@@ -121,8 +138,11 @@ export class Widening {
     };
 
     const { searched } = this.budget;
+    this.hasPumped = true;
     this.nextCheck = Math.max(this.nextCheck, Math.min(3 * searched, searched + workForCappedValues));
     const plausible = [...(await pumpAll(ownSamples, executor, false)), ...(await pumpDuplicates(true))];
+    for (const { pilesUp, className } of plausible) if (pilesUp) this.pilingClasses.add(className);
+
     const mayBeCapped = this.omissions.size > 0 || searched >= workForCappedValues;
     if (!plausible.some((pumped) => showsGrowth(pumped) && (pumped.isEndless || mayBeCapped))) return;
 

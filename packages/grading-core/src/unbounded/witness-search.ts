@@ -1,20 +1,21 @@
 /**
  * Looks for a witness, a run that reaches a `sometimes` goal, when neither an unfinished search nor its random runs
  * have found one. Failing the code would be unfair, since they may just have missed it, but passing it would accept
- * code that does nothing. So one more search runs on a budget of its own, and stops at the first witness.
+ * code that does nothing. So one more search runs on a separate budget, and stops at the first witness.
  */
 import type { Exploration } from "@workbook/explorer";
 import { always, type Cluster, type Executor, isSame, none } from "@workbook/harness";
 import { readClassName } from "@workbook/harness/internal";
 import { platform } from "../platform.ts";
 import type { Search } from "../searches/search-log.ts";
-import { exploreWithin, WorkBudget } from "../searches/work-budget.ts";
+import { exploreWithin, type WorkBudget } from "../searches/work-budget.ts";
 import type { SearchSpec } from "./long-run.ts";
 
 interface WitnessQuery {
   readonly cluster: Cluster;
   readonly spec: SearchSpec;
   readonly executor: Executor;
+  readonly budget: WorkBudget;
   readonly earlierSearches: readonly Search[];
   /** The classes and names of the nodes that run only the course's code. */
   readonly provided: readonly string[];
@@ -51,7 +52,8 @@ function hasWitness(earlier: Search, { cluster, spec }: WitnessQuery): boolean {
   return reachedGoals.some(({ name }) => spec.sometimes?.some((goal) => goal.name === name));
 }
 
-async function search({ cluster, executor, provided, signal }: WitnessQuery, spec: SearchSpec): Promise<WitnessResult> {
+async function search(query: WitnessQuery, spec: SearchSpec): Promise<WitnessResult> {
+  const { cluster, executor, provided, signal } = query;
   let hasActed = false;
   const execute: Executor["execute"] = async (requests) => {
     const results = await executor.execute(requests);
@@ -71,7 +73,8 @@ async function search({ cluster, executor, provided, signal }: WitnessQuery, spe
     }),
   );
 
-  const budget = new WorkBudget();
+  const budget = query.budget.forWitnesses;
+  const startWork = budget.searched;
   const share = budget.allowSearch();
   const { nonBlocking: _nonBlocking, ...conditions } = spec;
   const properties = { always: watchers, eventually: [], possible: [] };
@@ -86,6 +89,6 @@ async function search({ cluster, executor, provided, signal }: WitnessQuery, spe
   const { outcome, missed } = await exploreWithin(budget, cluster, options, { isObsolete: () => isFound });
 
   if (isFound) return { kind: "found" };
-  const hasSpentBudget = outcome !== "exhausted" && budget.searched >= share;
+  const hasSpentBudget = outcome !== "exhausted" && budget.searched - startWork >= share;
   return hasSpentBudget && hasActed ? { kind: "unknown" } : { kind: "none", missed };
 }

@@ -23,6 +23,8 @@ export type OnFailure = (failure: RequirementRecord, records: readonly Requireme
 export interface Slowness extends Pick<RequirementRecord, "exercise" | "target"> {
   /** A sentence with its file and line. */
   readonly cause: string;
+  /** The likely slips in the code, which may be the real cause. */
+  readonly slips?: readonly string[] | undefined;
 }
 
 /**

@@ -44,7 +44,11 @@ export class RecordCache {
    */
   lookup(index: number, name: string): RequirementRecord | undefined {
     const bundle = this.bundleFor(name);
-    return bundle && entries.get(this.keyOf(index))?.find((entry) => isValidFor(entry, bundle))?.record;
+    const record = bundle && entries.get(this.keyOf(index))?.find((entry) => isValidFor(entry, bundle))?.record;
+
+    // Slips are about all of the code, including what didn't run.
+    const mayHaveOtherSlips = record?.status === "passed" && (record.slips || bundle?.slips);
+    return mayHaveOtherSlips ? { ...record, slips: bundle?.slips } : record;
   }
 
   store(index: number, name: string, { record, ran }: TestCaseResult): void {

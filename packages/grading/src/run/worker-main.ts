@@ -106,8 +106,8 @@ process.on("message", (message: WorkerRequest) => {
 // it.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => process.exit());
-receiveSlowness(({ exercise, graded }, cause) =>
-  send({ kind: "slow", exercise, target: describeTarget(graded.target), cause }),
+receiveSlowness(({ exercise, graded }, cause, slips) =>
+  send({ kind: "slow", exercise, target: describeTarget(graded.target), cause, slips }),
 );
 
 async function handle(message: Exclude<WorkerRequest, { kind: "stop" | "end" }>): Promise<void> {

@@ -72,8 +72,8 @@ export class GradeView implements GradeListener {
     this.update();
   }
 
-  slow({ exercise, cause }: Parameters<GradeListener["slow"]>[0]): void {
-    if (exercise === this.exercise) this.slowText = slownessText(cause);
+  slow({ exercise, cause, slips }: Parameters<GradeListener["slow"]>[0]): void {
+    if (exercise === this.exercise) this.slowText = slownessText(cause, slips);
     this.onChange();
   }
 

@@ -50,7 +50,7 @@ function classify(record: RequirementRecord): (typeof sections)[number]["kind"] 
 
 /** What full marks do and don't establish. */
 function renderSummary(records: readonly RequirementRecord[]): Html {
-  const { sampledEvents, unchecked } = summarizeProof(records);
+  const { slips, sampledEvents, unchecked } = summarizeProof(records);
   const provedCount = records.filter((record) => classify(record) === "proved").length;
   const testedCount = records.length - provedCount;
 
@@ -67,7 +67,7 @@ function renderSummary(records: readonly RequirementRecord[]): Html {
 
   const renderLine = (label: string, text: string | false) =>
     text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
-  return html`${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
+  return html`${slips.map((slip) => renderLine("Likely slip", slip))}${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
 ${gaps.map((gap) => renderLine("Not checked", gap))}`;
 }
 

@@ -32,8 +32,8 @@ export function installPlatform(submission: BundleResult, onProgress: (progress:
     },
     // The page has one line for progress, and the cause says more than a count of states.
     progress: () => throttle((text) => onProgress(slowness ?? text)),
-    reportSlowness(_, cause) {
-      slowness ??= `Slower than usual: ${cause}`;
+    reportSlowness(_, cause, [slip] = []) {
+      slowness ??= slip ? `Likely slip: ${slip}` : `Slower than usual: ${cause}`;
       onProgress(slowness);
     },
   });

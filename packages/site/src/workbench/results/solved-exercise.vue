@@ -24,6 +24,7 @@ const count = (number: number, one: string, several = `${one}s`) =>
 
 <template>
   <section class="report solved" aria-label="What was proved">
+    <p v-for="slip in proof.slips" :key="slip" class="slip"><strong>Likely slip:</strong> <MessageText :text="slip" /></p>
     <p v-if="ending"><strong>{{ ending.headline }}</strong> {{ ending.recap }}</p>
     <div class="acts">
       <a v-if="experiment" :href="linkTo(experiment)">{{ experiment.title }}</a>

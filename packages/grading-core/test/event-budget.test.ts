@@ -1,0 +1,41 @@
+/**
+ * Random runs have a budget of events. Running out of it costs no points, and the record says what was left out.
+ *
+ * @module-tag thorough
+ */
+import { always, type Context, decisions, defineCluster } from "@workbook/harness";
+import { calm, constant } from "@workbook/simulator";
+import { expect, it } from "vitest";
+import { createGrader, expectResult } from "./support.ts";
+
+const poller = defineCluster("poller", ({ abortsAfter }: { abortsAfter: number }) => ({
+  nodes: {
+    client(ctx: Context) {
+      let polls = 0;
+      const poll = () => {
+        if (++polls === abortsAfter) ctx.decide("abort");
+        ctx.setTimer("poll", 0.01);
+      };
+      return { onStart: poll, onTimer: poll };
+    },
+  },
+  inFlightCap: 1,
+}));
+
+function fuzzPoller(abortsAfter: number) {
+  const noAbort = always("no abort", (view) => decisions(view).length > 0 && "aborted");
+  const scenarios = { polling: () => ({ cluster: poller({ abortsAfter }), always: [noAbort] }) };
+  return createGrader(poller)(async ({ fuzz }) => {
+    expectResult(await fuzz({ clusters: 1, scenarios, faults: calm, latency: constant(1) })).toHold();
+  });
+}
+
+it("fuzzing stops within its budget if the code polls without a pause", async () => {
+  const { status, unchecked, searches } = await fuzzPoller(0);
+  expect({ status, unchecked }).toEqual({ status: "passed", unchecked: [{ code: "runs-skipped", skipped: 58 }] });
+  expect(searches[0]?.seen).toBe(13 * 25_000);
+});
+
+it("a bug of such code still fails it", async () => {
+  expect(await fuzzPoller(20)).toMatchObject({ status: "failed", message: expect.stringContaining("aborted") });
+});
