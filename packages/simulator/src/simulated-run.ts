@@ -47,6 +47,9 @@ const eventCodes = { start: 1, deliver: 2, timer: 3, recovery: 4, heal: 5, repea
  */
 const maxSleeps = 64;
 
+/** In overtime, the goals are checked after each of this many events, then after every second one, and so on. */
+const overtimeStage = 250;
+
 /** One run of one seed. */
 export class SimulatedRun implements Driver {
   readonly cluster: SimulatedCluster;
@@ -63,6 +66,7 @@ export class SimulatedRun implements Driver {
   waitsForGoals = false;
   /** Ends the run without a verdict. Unlike a lower bound, it leaves the overtime as it is. */
   eventBudget = Infinity;
+  private overtimeEvents = 0;
   private overtimeEventLimit: number | undefined;
   /** Events so far: starts, deliveries, timers, retransmissions, recoveries and heals. */
   events = 0;
@@ -286,7 +290,11 @@ export class SimulatedRun implements Driver {
     if (!this.waitsForGoals) return false;
 
     this.overtimeEventLimit ??= Math.min(4 * this.events + 2_000, this.config.bound.events - 1);
-    return this.events < this.overtimeEventLimit && this.checker.missingGoals().length > 0;
+    if (this.events >= this.overtimeEventLimit) return false;
+
+    // A goal may read the whole history, so checking it after every event would take quadratic time.
+    const interval = Math.ceil(++this.overtimeEvents / overtimeStage);
+    return this.overtimeEvents % interval !== 0 || this.checker.missingGoals().length > 0;
   }
 
   /** The current time, not counting clock jumps. */

@@ -130,29 +130,37 @@ function describeMessage(message: TracedMessage | undefined, labels: RunLabels):
 }
 
 /** Sending the same message to several nodes is one clause. */
+/** Consecutive sends of one message. */
+interface Multicast {
+  wording: ReturnType<Context["labels"]["payload"]>;
+  readonly to: NodeId[];
+}
+
 function describeEffects(effects: readonly TracedEffect[], context: Context): Clause[] {
-  const { labels, node, index, subject } = context;
-  const clauses: Clause[] = [];
-  let multicast: { readonly label: string; readonly to: readonly NodeId[] } | undefined;
+  const parts: (Clause | Multicast)[] = [];
   for (const effect of effects) {
     if (!("to" in effect)) {
-      const localClauses = describeLocalEffect(effect, context);
-      if (localClauses.length > 0) multicast = undefined;
-      clauses.push(...localClauses);
+      parts.push(...describeLocalEffect(effect, context));
       continue;
     }
 
-    const wording = labels.payload(effect, node, index);
-    const earlierReceivers = multicast?.label === wording.label ? multicast.to : [];
-    if (earlierReceivers.length > 0) clauses.pop();
-    multicast = { label: wording.label, to: [...earlierReceivers, effect.to] };
-
-    const action = wording.verb(multicast.to);
-    const brief = action ?? `sends ${wording.noun}`;
-    const verb = action ?? `${brief} to ${joinWithAnd(multicast.to.map((id) => labels.node(id)))}`;
-    clauses.push({ topic: "send", subject: (action && wording.subject) ?? subject, verb, brief });
+    const wording = context.labels.payload(effect, context.node, context.index);
+    const last = parts.at(-1);
+    if (last && "wording" in last && last.wording.label === wording.label) {
+      last.wording = wording;
+      last.to.push(effect.to);
+    } else {
+      parts.push({ wording, to: [effect.to] });
+    }
   }
-  return clauses;
+  return parts.map((part) => ("wording" in part ? describeMulticast(part, context) : part));
+}
+
+function describeMulticast({ wording, to }: Multicast, { labels, subject }: Context): Clause {
+  const action = wording.verb(to);
+  const brief = action ?? `sends ${wording.noun}`;
+  const verb = action ?? `${brief} to ${joinWithAnd(to.map((id) => labels.node(id)))}`;
+  return { topic: "send", subject: (action && wording.subject) ?? subject, verb, brief };
 }
 
 /** Setting a timer or sleeping has no clause, because diagrams don't show it. */
