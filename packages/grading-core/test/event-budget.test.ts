@@ -39,3 +39,22 @@ it("fuzzing stops within its budget if the code polls without a pause", async ()
 it("a bug of such code still fails it", async () => {
   expect(await fuzzPoller(20)).toMatchObject({ status: "failed", message: expect.stringContaining("aborted") });
 });
+
+const sleeper = defineCluster("sleeper", () => ({
+  nodes: {
+    client: (ctx: Context) => ({
+      async onStart() {
+        while (true) await Promise.race([ctx.sleep(1), ctx.sleep(60_000)]);
+      },
+    }),
+  },
+  inFlightCap: 1,
+}));
+
+it("a simulated run ends once sleeps have piled up", async () => {
+  const { status, unchecked, searches } = await createGrader(sleeper)(async ({ simulate }) => {
+    expectResult(await simulate(sleeper({}), { seeds: 2, faults: calm, latency: constant(1) })).toHold();
+  });
+  expect({ status, unchecked }).toEqual({ status: "passed", unchecked: [{ code: "runs-skipped", skipped: 2 }] });
+  expect(searches[0]?.seen).toBeLessThan(2_100);
+});

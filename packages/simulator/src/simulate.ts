@@ -126,8 +126,8 @@ class SeedBatch {
   }
 
   private isCutShort({ ending, events }: SeedResult): boolean {
-    const { eventBudget = Infinity } = this.options;
-    return ending === "events" && events >= eventBudget && eventBudget < completeConfig(this.options).bound.events;
+    const hasBudget = this.options.eventBudget !== undefined;
+    return hasBudget && ending === "events" && events < completeConfig(this.options).bound.events;
   }
 
   /** True if every seed within the budget ran to its end without a failure. */

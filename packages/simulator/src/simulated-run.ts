@@ -50,6 +50,9 @@ const maxSleeps = 64;
 /** In overtime, the goals are checked after each of this many events, then after every second one, and so on. */
 const overtimeStage = 250;
 
+/** A run with a budget ends once a node has this many sleeps running, because each makes its events slower. */
+const maxRunningSleeps = 1_000;
+
 /** One run of one seed. */
 export class SimulatedRun implements Driver {
   readonly cluster: SimulatedCluster;
@@ -205,6 +208,9 @@ export class SimulatedRun implements Driver {
   }
 
   onTimer(node: ModelNode, timer: PendingTimer): void {
+    const hasPiledUp = timer.input.kind === "wake" && timer.input.sleep > maxRunningSleeps;
+    if (hasPiledUp && this.eventBudget < Infinity) this.eventBudget = this.events;
+
     this.schedule("timer", { node, timer }, timer.ms);
   }
 

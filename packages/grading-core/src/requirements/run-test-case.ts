@@ -12,6 +12,7 @@ import { playTarget } from "../scripting/play-target.ts";
 import { examineTarget } from "../searches/examine-target.ts";
 import { SearchLog, setCurrentLog } from "../searches/search-log.ts";
 import { exploreTarget, simulateTarget, surveyTarget } from "../searches/search-target.ts";
+import { withEventBudget } from "../searches/work-budget.ts";
 import { locateError } from "./call-sites.ts";
 import { UnfinishedError } from "./matchers.ts";
 import { CapacityError } from "./observer.ts";
@@ -36,12 +37,13 @@ export async function runTestCase(
   const startMs = performance.now();
   const getElapsedMs = () => Math.round(performance.now() - startMs);
 
+  const isOwnTest = testCase.options.points === 0;
   const context = { testCase, log, signal };
   const tools = acceptOneLineProperties({
     explore: (cluster, options) => exploreTarget(context, cluster, options),
     survey: (clusters, options) => surveyTarget(context, clusters, options),
     examine: (cluster: Cluster, options: ExamineOptions | FunctionTest) => examineTarget(context, cluster, options),
-    simulate: (cluster, options) => simulateTarget(context, cluster, options),
+    simulate: (cluster, options) => simulateTarget(context, cluster, isOwnTest ? options : withEventBudget(options)),
     fuzz: (options) => fuzzTarget(context, options),
     outlast: (cluster, options) => outlastTarget(context, cluster, options),
     play: (cluster, script, options) => playTarget(context, cluster, script, options),

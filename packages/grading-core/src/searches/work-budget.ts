@@ -6,6 +6,8 @@
 import { type Exploration, type ExploreOptions, explore } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Executor, StepRequest } from "@workbook/harness";
+import { seedsOf } from "@workbook/simulator";
+import type { SimulationOptions } from "./search-options.ts";
 
 /**
  * The unit of work is one visited state. Executing a node's step costs this many units, plus one for each earlier input
@@ -66,6 +68,14 @@ export class WorkBudget {
   spendSteps(kind: string, steps: number): void {
     this.steps.set(kind, this.countSteps(kind) + steps);
   }
+}
+
+/** The events of a simulation. An author's own `bound` may raise them. */
+const simulationEvents = { min: 300_000, perSeed: 5_000 };
+
+export function withEventBudget(options: SimulationOptions): SimulationOptions {
+  const forSeeds = simulationEvents.perSeed * seedsOf(options.seeds).length;
+  return { ...options, eventBudget: Math.max(simulationEvents.min, forSeeds, options.bound?.events ?? 0) };
 }
 
 /** Lowers a bound that would raise the budget. */

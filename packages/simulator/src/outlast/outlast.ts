@@ -64,8 +64,8 @@ const minDurationMs = 120_000;
 const roundsPerCount = 2.3;
 /** A longer duration is meant as "never", and a few rounds of it would use up the clock's precision. */
 const maxDurationMs = 10 * 365 * 86_400_000;
-/** Event budgets for the short runs, the stretched runs, the runs for `unspelledCount`, and shrinking. */
-const maxEvents = { short: 100_000, long: 250_000, unspelled: 4_000, shrinking: 100_000 };
+/** Event budgets for one run, the short runs, the stretched runs, the runs for `unspelledCount`, and shrinking. */
+const maxEvents = { run: 1_000_000, short: 100_000, long: 250_000, unspelled: 4_000, shrinking: 100_000 };
 /** A count that would need more rounds than this is skipped, and reported as not checked. */
 const maxRounds = 50_000;
 /** The events that the baseline gets to reach its goals. Other runs get an allowance based on its actual length. */
@@ -126,7 +126,7 @@ class Search {
     this.cluster = cluster;
     this.options = options;
     this.spec = spec;
-    this.runner = new SeedRunner(cluster, options);
+    this.runner = new SeedRunner(cluster, { ...options, eventBudget: maxEvents.run });
     this.limits = { durationMs, calmEvents: baselineEvents, refusals: spec.refusals, mayDuplicate: spec.mayDuplicate };
   }
 
@@ -282,6 +282,7 @@ class Search {
     const { run, result } = trial;
     const isShort = plan.rounds === shortRounds;
     this.results.push(result);
+    if (result.events >= run.eventBudget) this.skippedFaults++;
 
     const isExcused = !isShort && this.options.excuses?.includes(result.violation?.property ?? "");
     if (result.violation && !isExcused) this.failed = trial;
