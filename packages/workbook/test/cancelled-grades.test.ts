@@ -158,7 +158,7 @@ it("watch mode says whether the last failing run still fails before any requirem
   expect(grades[2]).toMatch(/^.*\n {2}The last failing run passes now\./);
 });
 
-it("a slip is named above the run, and only if a requirement fails", async () => {
+it("a slip is named above the run, and below a full score", async () => {
   const gradeWithSlip = async (version: string) => {
     write(version);
     const source = readFileSync(join(dir, "shop.ts"), "utf8");
@@ -169,7 +169,7 @@ it("a slip is named above the run, and only if a requirement fails", async () =>
   expect(await gradeWithSlip("forgets-what-it-shipped")).toMatch(
     /shop\.ts:\d+: `onstart` is never called[\s\S]*order 1/,
   );
-  expect(await gradeWithSlip("reference")).not.toContain("onstart");
+  expect(await gradeWithSlip("reference")).toMatch(/100 of 100 points[\s\S]*Likely slip: .*`onstart`/);
 });
 
 it.each(["start", "once", "hasty"])("Ctrl-C after %s leaves no score and no file", async (moment) => {
