@@ -22,7 +22,7 @@ import { sum } from "../numbers.ts";
  */
 const maxHeldMessages = 8;
 
-/** Listing the choices for this many timers takes as long as the rest of a step. */
+/** Running timers make a step slower, so this many are charged as one more step. */
 const timersPerStep = 8;
 
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */

@@ -27,7 +27,7 @@ const minWorkToPump = 10_000;
 const workToConfirm = 1_000_000;
 /**
  * Each running timer or call multiplies the states. If they pile up in a pump, and a node has this many in the search
- * itself, the search won't finish.
+ * itself, the search is unlikely to finish.
  */
 const maxPileUp = 8;
 
