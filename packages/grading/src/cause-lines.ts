@@ -16,9 +16,11 @@ export type CauseLine = { readonly label: string; readonly text: string } & (
   | { readonly kind: "hint"; readonly name: string }
 );
 
+export const slipLabel = "Likely slip:";
+
 /** The likely slips, the broken rules or else the broken guarantee, and the first level of each hint. */
 export function listCauseLines({ slips, rules, events = [], guarantee, hints }: Cause): CauseLine[] {
-  const lines: CauseLine[] = slips.map((text) => ({ kind: "slip", label: "Likely slip:", text }));
+  const lines: CauseLine[] = slips.map((text) => ({ kind: "slip", label: slipLabel, text }));
 
   for (const [index, { number, text }] of rules.entries()) {
     const label = index === 0 ? `Rule ${number}${describeEvents(events)}.` : `Or rule ${number}.`;

@@ -21,6 +21,8 @@ import { listEvents, type RunEvent } from "./run-events.ts";
 export interface CitationRow {
   /** The number of the rule that such a run breaks, or two if it breaks one of them. None if the run doesn't tell. */
   readonly rules: readonly number[];
+  /** The part of the first rule that such a run breaks, in the lesson's words. By default, the rule's heading. */
+  readonly quote?: string | undefined;
   /** The name of the hint that fits such a run. Of several, the requirement's own is preferred. */
   readonly hints?: readonly string[] | undefined;
   /** The number of the lesson's step that teaches the fix, if a requirement of an earlier step can fail without it. */
@@ -53,6 +55,8 @@ export interface Outline {
 export interface Citation {
   /** One rule, two if the run can't tell them apart, or none if it doesn't tell. */
   readonly rules: readonly number[];
+  /** The part of a rule that is broken, by the rule's number. */
+  readonly quotes?: Readonly<Record<string, string>> | undefined;
   /** The hint's name. */
   readonly hint?: string | undefined;
   /** The broken guarantee as a sentence, if no rule is cited. */
@@ -88,7 +92,7 @@ export function cite(outline: Outline, failure: Failure): Citation {
   const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
   const ownStep = steps.findIndex(({ requirements }) => id in requirements) + 1;
   const laterStep = row.step && row.step > ownStep ? row.step : undefined;
-  return { rules, hint, laterStep };
+  return { rules, hint, laterStep, ...(row.quote && { quotes: { [String(row.rules[0])]: row.quote } }) };
 }
 
 /**

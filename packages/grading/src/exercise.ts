@@ -24,6 +24,7 @@ const stepSchema = z.strictObject({
 /** A row of the citation table. `CitationRow` in `citation.ts` explains its fields. */
 const citationSchema = z.strictObject({
   rules: z.array(z.number().int().positive()),
+  quote: z.string().min(1).optional(),
   hints: z.array(z.string()).min(1).optional(),
   step: z.number().int().positive().optional(),
   properties: z.array(z.string()).min(1),
@@ -115,7 +116,7 @@ export function readExercise(root: string, id: string): Exercise {
 /** Reads what the feedback on an exercise needs. */
 export function readLesson(root: string, id: string): Lesson {
   const { steps = [], citations, guarantees } = readExercise(root, id);
-  // An autograder has no lessons.
+  // An autograder has only its own task's lesson.
   const headings = existsSync(join(root, "exercises", id, "README.md")) ? [...readRules(root, id)] : [];
   const rules = Object.fromEntries(
     headings.map(([anchor, heading]) => [anchor, heading.replace(/^\d+\. /, "").trim()]),

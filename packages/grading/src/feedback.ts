@@ -13,7 +13,7 @@ import type { RequirementRecord } from "@workbook/grading-core";
 import { describeSlip } from "@workbook/grading-core/internal";
 import { stepsAfterStarts } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
-import { cite, listSuspectedRules, type Outline } from "./citation.ts";
+import { type Citation, cite, listSuspectedRules, type Outline } from "./citation.ts";
 import {
   failedToLoad,
   findFailureToShow,
@@ -34,7 +34,7 @@ import {
   type Result,
 } from "./position.ts";
 
-export { type CauseLine, formatCauseLine, listCauseLines } from "./cause-lines.ts";
+export { type CauseLine, formatCauseLine, listCauseLines, slipLabel } from "./cause-lines.ts";
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
 export { describeProof, summarizeProof } from "./proof.ts";
@@ -56,6 +56,7 @@ export interface Lesson extends Outline {
 export interface Diagnosis {
   /** The broken rule, two if the run can't tell them apart, or none if it doesn't tell. */
   readonly rules: readonly number[];
+  readonly quotes?: Citation["quotes"];
   /** The numbers of the events that the rule's pattern matched, as in the diagram. The start is 0. */
   readonly events?: readonly number[] | undefined;
   /** The names of the hints: one, or one for each of two rules. */
@@ -336,7 +337,10 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
   return {
     record,
     heading: describeHeading(lesson, record, diagnosis),
-    rules: diagnosis.rules.map((number) => ({ number, text: lesson.rules[`rule-${number}`] ?? "" })),
+    rules: diagnosis.rules.map((number) => ({
+      number,
+      text: diagnosis.quotes?.[number] ?? lesson.rules[`rule-${number}`] ?? "",
+    })),
     hints: diagnosis.hints.flatMap((name) => lesson.hints.find((hint) => hint.name === name) ?? []),
     guarantee: diagnosis.guarantee,
     events: diagnosis.events,
@@ -345,27 +349,20 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
 }
 
 /**
- * The requirement's step, with the step's title only if that is about the broken rule. A hidden requirement names no
- * step.
+ * The requirement's step, unless it's hidden, and the broken rule. A step's title describes the lesson's own example,
+ * and would read as a diagnosis of this run, so only a `todo` gets it.
  */
-function describeHeading(
-  { steps }: Lesson,
-  record: Graded,
-  { rules, guarantee, laterStep }: Diagnosis,
-): string | undefined {
+function describeHeading({ steps }: Lesson, record: Graded, { rules, laterStep }: Diagnosis): string | undefined {
   if (failedToLoad(record)) return "Your code doesn't load";
   if (record.fault === "unfinished") return "The search doesn't finish";
 
   const brokenRules = rules.length > 0 ? `${rules.join(" or ")} is broken` : undefined;
   const number = record.visibility === "hidden" ? 0 : findStep(steps, record.id);
   if (number === 0) return brokenRules && `Rule ${brokenRules}`;
+  if (record.status === "not-started") return describeStep(steps, number);
 
-  // Omit the step's title if it may be unrelated: "Silence is a No" would read as a diagnosis of this failure.
   const untitledStep = `Step ${number} of ${steps.length}`;
-  const ownRule = itemAt(steps, number - 1).requirements[record.id];
-  const breaksOwnRule = rules.some((rule) => rule === ownRule);
-  if (guarantee) return untitledStep;
-  if (!brokenRules || breaksOwnRule) return describeStep(steps, number);
+  if (!brokenRules) return `${untitledStep} doesn't pass yet`;
 
   const heading = `${untitledStep}: rule ${brokenRules}`;
   return laterStep ? `${heading}, so read ahead to step ${laterStep}` : heading;

@@ -41,11 +41,13 @@ const kinds: readonly Kind[] = [
   { shows: "no verdict" },
 ];
 
-/** A run with more steps than fit a screen gives way to one with the same verdict and at most half as many. */
+/** A run with more steps than fit a screen gives way to one that is as clear and has at most half as many. */
 const longRun = { minSteps: 30, maxRivalShare: 1 / 2 };
 
 /** Plainness is `kind's index * kindWeight + run's length`. No run is this long, so the kind always sorts first. */
 const kindWeight = 2 ** 32;
+/** Within its kind, a run in which no harm is done sorts last. */
+const harmlessWeight = kindWeight / 2;
 
 type Failure = Pick<RequirementRecord, "status" | "run" | "searches" | "outOf">;
 
@@ -58,11 +60,13 @@ export function failedToLoad({
   return status === "failed" && searches?.length === 0 && outOf > 0;
 }
 
-/** Orders failures by their kind, and then by the length of their runs. The number can be stored without the run. */
+/** Orders failures by kind, by whether they show harm, and by length. The number can be stored without the run. */
 export function rankPlainness(failure: Failure, citesRule: boolean): number {
   const shows = classify(failure, citesRule);
   const rank = kinds.findIndex((kind) => kind.shows === shows && (kind.citesRule ?? citesRule) === citesRule);
-  return rank * kindWeight + (failure.run?.steps.length ?? 0) + (failure.run?.omittedEvents ?? 0);
+  const { violation, steps = [], omittedEvents = 0 } = failure.run ?? {};
+  const isHarmless = violation?.kind === "unreached" || violation?.data?.["isPrecaution"] === true;
+  return rank * kindWeight + (isHarmless ? harmlessWeight : 0) + steps.length + omittedEvents;
 }
 
 function classify(failure: Failure, citesRule: boolean): Kind["shows"] {
@@ -82,7 +86,7 @@ function kindOf({ plainness = 0 }: Pick<Standing, "plainness">): Kind {
 }
 
 function countSteps({ plainness = 0 }: Standing): number {
-  return plainness % kindWeight;
+  return plainness % harmlessWeight;
 }
 
 /** True for a failure that names neither a rule nor a line of the code. */
@@ -148,7 +152,13 @@ export function findFailureToShow<T extends Standing>(
   // While a `todo` remains, ignore later steps: they may fail in the same way just because they aren't written yet.
   const hasTodo = standings.some(({ status }) => status === "not-started");
   const rivals = candidates.filter((rival) => !hasTodo || findStage(steps, rival) <= findStage(steps, chosen));
-  return preferShortRun(chosen, rivals);
+  const isAsClear = (rival: T) =>
+    rival.verdictKey === chosen.verdictKey ||
+    (findStage(steps, rival) === findStage(steps, chosen) && citesRuleInRun(rival));
+  return preferShortRun(
+    chosen,
+    rivals.filter((rival) => isRunning(rival) || isAsClear(rival)),
+  );
 }
 
 /** Returns `undefined` while a shorter run may still turn up. */
@@ -158,7 +168,7 @@ function preferShortRun<T extends Standing>(chosen: T, candidates: readonly T[])
   if (candidates.some(isRunning)) return undefined;
 
   const [shortest = chosen] = candidates
-    .filter((rival) => rival.verdictKey === chosen.verdictKey && countSteps(rival) <= length * longRun.maxRivalShare)
+    .filter((rival) => countSteps(rival) <= length * longRun.maxRivalShare)
     .sort((left, right) => countSteps(left) - countSteps(right));
   return shortest;
 }

@@ -50,6 +50,7 @@ export {
   nodeEvents,
   nodeStatuses,
   type PlainEventName,
+  plainEventNames,
   recoveryFrom,
 } from "./model/node-events.ts";
 export type { StepFollower } from "./model/outcome.ts";

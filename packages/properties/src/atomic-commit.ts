@@ -80,16 +80,12 @@ function withExplanation(goal: Goal, explain: (view: ClusterView) => Diagnosis |
   return { ...goal, missing: (state) => diagnose(state)?.sentence, diagnose };
 }
 
-/**
- * Names the nodes that have not decided. The message mentions `ctx.decide`, because a learner may have stored the
- * decision in a field, which doesn't count.
- */
+/** Names the nodes that have not decided. Whether they ever learned the outcome is for a lesson's rule to say. */
 function describeUndecided(nodes: readonly NodeView[]): Diagnosis | undefined {
   const ids = nodes.filter(({ decision }) => decision === undefined).map(({ id }) => id);
   if (ids.length === 0) return undefined;
 
-  const clause =
-    ids.length === 1 ? "never decides (it never calls ctx.decide)" : "never decide (they never call ctx.decide)";
+  const clause = ids.length === 1 ? "never decides" : "never decide";
   return { code: "undecided", sentence: `${listNodes(ids)} ${clause}`, nodes: ids };
 }
 

@@ -45,6 +45,7 @@ export function commitPoint(coordinator: NodeId, participants: readonly NodeId[]
       code: "commit-not-forced",
       sentence: `${coordinator} told ${told} to commit before forcing the decision to its log, so a crash could erase it`,
       subjects: [coordinator],
+      data: { isPrecaution: true },
     };
   });
 }
@@ -77,6 +78,7 @@ export const promisesAreStable: Always = always("stable promise", stableVotes, (
     code: "vote-not-forced",
     sentence: `${unforcedVoter} voted Yes before forcing the vote to its log, so a crash could erase it`,
     subjects: [unforcedVoter],
+    data: { isPrecaution: true },
   };
 });
 

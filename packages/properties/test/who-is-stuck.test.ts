@@ -12,19 +12,13 @@ function clauseAfter({ monitor, missing }: Goal, ...events: Observed[]) {
 }
 
 it("a missing decision names the nodes that owe it, and counts them if they are many", () => {
-  expect(clauseAfter(everybodyDecides(eventually, ["p1", "p2"]), decide("p1", "abort"))).toBe(
-    "p2 never decides (it never calls ctx.decide)",
-  );
-  expect(clauseAfter(everybodyDecides(eventually))).toBe(
-    "p1, p2 and 2 other nodes never decide (they never call ctx.decide)",
-  );
+  expect(clauseAfter(everybodyDecides(eventually, ["p1", "p2"]), decide("p1", "abort"))).toBe("p2 never decides");
+  expect(clauseAfter(everybodyDecides(eventually))).toBe("p1, p2 and 2 other nodes never decide");
 });
 
 it("a node that may stay down is not called stuck", () => {
   const crash: Observed = { kind: "crash", node: "p2" };
-  expect(clauseAfter(everybodyUpDecides(eventually), crash)).toBe(
-    "p1, p3 and p4 never decide (they never call ctx.decide)",
-  );
+  expect(clauseAfter(everybodyUpDecides(eventually), crash)).toBe("p1, p3 and p4 never decide");
 });
 
 it("a node with the other decision is not called undecided", () => {

@@ -74,6 +74,7 @@ function omitDetails({
   code: _code,
   nodes: _nodes,
   subjects: _subjects,
+  fields: _fields,
   data: _data,
   citedSteps: _citedSteps,
   ...violation

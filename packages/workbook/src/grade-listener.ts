@@ -29,5 +29,5 @@ export interface GradeListener {
   failure(feedback: Feedback): void;
   /** Receives what in the code makes its grade slow, at most once per exercise and target. */
   slow(slowness: Slowness): void;
-  end(grade: FinishedGrade): void;
+  end(grade: FinishedGrade): void | Promise<void>;
 }

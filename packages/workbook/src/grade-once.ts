@@ -78,7 +78,7 @@ export async function gradeOnce(
   const solved = isOwnWork(target) ? exercises.filter((id) => solves(options, run, id)) : [];
   const grade = { run, remarks: remarks.filter((remark) => remark !== ""), solved };
   preview?.noteGrade(run.records, target);
-  listener.end(grade);
+  await listener.end(grade);
 
   if (versions) saveProgress(options, run, versions);
   saveReport(options, () => reportSchema.parse({ ...reportOf(run), ...readRelease(root) }));

@@ -7,7 +7,7 @@ import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeHiddenPoints } from "@workbook/course/internal/hidden-points";
 import { findTypeErrors } from "@workbook/course/internal/type-errors";
 import { type GradeSettings, type RequirementRecord, readExercise, targetIn } from "@workbook/grading";
-import type { Feedback } from "@workbook/grading/feedback";
+import type { Feedback, FixFeedback } from "@workbook/grading/feedback";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { bold, dim, red, yellow } from "./colours.ts";
@@ -16,6 +16,7 @@ import {
   closingText,
   detailsText,
   failureText,
+  pointersText,
   positionText,
   requirementText,
   retryTexts,
@@ -24,12 +25,19 @@ import {
   summaryText,
 } from "./grade-text.ts";
 import { isHandout, root } from "./installation.ts";
-import { indented, print, setStatusLine } from "./print.ts";
+import { countRows, indented, print, setStatusLine } from "./print.ts";
+import { ReplayedRuns } from "./replayed-runs.ts";
+import { readSize } from "./terminal/screen.ts";
+import { type FailureReport, FailureScreen } from "./watch/failure-screen.ts";
 
 /** The folders in which learners and the authors of exercises write their files. */
 const editedFolders = /^exercises[\\/][^\\/]+[\\/](test|src|grading|given)[\\/]/;
 /** Files with scored requirements or code that they need. If one doesn't load, the exercise (group 1) gets no score. */
 const scoredFiles = /^exercises[\\/]([^\\/]+)[\\/](test[\\/]visible\.test\.ts|grading|given)/;
+
+const checkingText = "  Checking the other requirements…";
+/** In a lower window, the report scrolls. */
+const minScreenRows = 24;
 
 function explainError(error: string): string {
   if (editedFolders.test(error)) return `${error}\nfix this file, or restore it if it came with the course`;
@@ -54,6 +62,7 @@ export interface PrintOptions {
 interface PrinterHost {
   readonly write: (text: string) => void;
   readonly listTypeErrors: (exercise: string) => readonly string[];
+  readonly runs: ReplayedRuns;
   /** True if the printer may show progress, and redraw it. */
   readonly isLive: boolean;
 }
@@ -63,12 +72,12 @@ export function formatGrade(
   settings: GradeSettings,
   options: PrintOptions,
   grade: FinishedGrade,
-  listTypeErrors: PrinterHost["listTypeErrors"],
+  host: Pick<PrinterHost, "listTypeErrors" | "runs">,
 ): string {
   const pieces: string[] = [];
   const printer = new GradePrinter(settings, options, {
     write: (text) => pieces.push(text),
-    listTypeErrors,
+    ...host,
     isLive: false,
   });
   for (const record of grade.run.records) printer.record(record);
@@ -76,8 +85,36 @@ export function formatGrade(
   return pieces.join("");
 }
 
+/** Prints a running grade. A failure has to be replayed first, so the results wait their turn in a queue. */
+export function createGradePrinter(settings: GradeSettings, options: PrintOptions): GradeListener {
+  const runs = new ReplayedRuns(settings);
+  const printer = new GradePrinter(settings, options, {
+    write: print,
+    listTypeErrors: findTypeErrors,
+    runs,
+    isLive: true,
+  });
+
+  let queue = Promise.resolve();
+  const enqueue = (output: () => void, next?: RequirementRecord, feedback?: Feedback) => {
+    queue = queue.then(async () => {
+      if (!options.all) await Promise.all([runs.replay(printer.findClosingFeedback(next)), runs.replay(feedback)]);
+      output();
+    });
+    return queue;
+  };
+
+  return {
+    record: (record) => enqueue(() => printer.record(record), record),
+    retry: (failure, outcome) => enqueue(() => printer.retry(failure, outcome), failure),
+    failure: (feedback) => enqueue(() => printer.failure(feedback), feedback.failure?.record, feedback),
+    slow: (slowness) => printer.slow(slowness),
+    end: (grade) => enqueue(() => printer.end(grade)),
+  };
+}
+
 /** Prints one grade. Records must arrive grouped by exercise. */
-export class GradePrinter implements GradeListener {
+class GradePrinter implements GradeListener {
   private readonly settings: GradeSettings;
   private readonly options: PrintOptions;
   private readonly host: PrinterHost;
@@ -85,16 +122,14 @@ export class GradePrinter implements GradeListener {
   private heading: string | undefined;
   /** The failure of the current exercise, as it has been printed; empty until then. */
   private shownText = "";
+  /** The failure that takes the place of the live summary, until the whole grade replaces it. */
+  private earlyScreen = "";
   /** The printed requirements of the current exercise. */
   private group: RequirementRecord[] = [];
   /** The height of the live summary, which is redrawn after each requirement. */
   private summaryLines = 0;
 
-  constructor(
-    settings: GradeSettings,
-    options: PrintOptions,
-    host: PrinterHost = { write: print, listTypeErrors: findTypeErrors, isLive: true },
-  ) {
+  constructor(settings: GradeSettings, options: PrintOptions, host: PrinterHost) {
     this.settings = settings;
     this.options = options;
     this.host = host;
@@ -126,7 +161,8 @@ export class GradePrinter implements GradeListener {
     if (this.listsAll || !feedback.failure) return;
 
     this.enterExercise(feedback.failure.record);
-    this.printFailure(feedback);
+    if (this.fitsScreen(feedback)) this.earlyScreen = this.drawScreen({ feedback }, dim(checkingText));
+    else this.printFailure(feedback);
     this.redrawSummary();
   }
 
@@ -152,13 +188,33 @@ export class GradePrinter implements GradeListener {
     for (const remark of remarks) this.host.write(`\n${indented(remark, 2)}\n`);
   }
 
+  /** The feedback on the current exercise, unless the next record still belongs to it. */
+  findClosingFeedback(next?: RequirementRecord): Feedback | undefined {
+    const [first] = this.group;
+    if (!first || this.heading === `${next?.exercise} ${next?.target}`) return undefined;
+    return readFeedback(this.group, targetIn(this.settings, first.exercise, first.target));
+  }
+
+  /** In a terminal, a failing run is fitted to the window, as in a watch. */
+  private fitsScreen(feedback: Feedback): feedback is FixFeedback {
+    const hasWindow = this.host.isLive && process.stdout.isTTY && process.stdout.rows >= minScreenRows;
+    return hasWindow && feedback.next === "fix" && feedback.failure.record.run !== undefined;
+  }
+
+  private drawScreen(report: FailureReport, footer: string): string {
+    const { columns, rows } = readSize();
+    // One row is left for the prompt.
+    const room = { columns, rows: rows - 1 - countRows(footer) };
+    return `${new FailureScreen(report, this.host.runs.find(report.feedback)).draw(room)}\n${footer}`;
+  }
+
   /** These options list every requirement, and a run would interrupt the list. */
   private get listsAll(): boolean {
     return Boolean(this.options.all || this.options.verbose);
   }
 
   private printFailure(feedback: Feedback): void {
-    const text = failureText(feedback);
+    const text = failureText(feedback, this.host.runs.find(feedback));
     if (text === "" || text === this.shownText) return;
 
     this.clearSummary();
@@ -170,10 +226,10 @@ export class GradePrinter implements GradeListener {
   /** Redraws the live summary, if stdout is a terminal. */
   private redrawSummary(): void {
     if (!this.host.isLive) return;
-    if (this.shownText) return setStatusLine(dim("  Checking the other requirements…"));
+    if (this.shownText) return setStatusLine(dim(checkingText));
     if (!process.stdout.isTTY) return;
 
-    const text = summaryText(this.group);
+    const text = this.earlyScreen || summaryText(this.group);
     this.clearSummary();
     this.host.write(`${text}\n`);
     this.summaryLines = text.split("\n").length;
@@ -198,6 +254,7 @@ export class GradePrinter implements GradeListener {
     if (this.group.length > 0) this.printClosing(this.group, errors);
     this.group = [];
     this.shownText = "";
+    this.earlyScreen = "";
   }
 
   private printClosing(records: readonly RequirementRecord[], errors: readonly string[]): void {
@@ -207,11 +264,20 @@ export class GradePrinter implements GradeListener {
     const lacksRequirements = errors.some((error) => scoredFiles.exec(error)?.[1] === exercise);
     const score = lacksRequirements ? `  ${bold("No score:")} some requirements didn't load` : scoreText(records);
 
+    const needsTypeErrors = feedback.failure && isOwnWork(target) && !this.options.all;
+    const typeErrors = needsTypeErrors ? this.host.listTypeErrors(exercise) : [];
+
     this.clearSummary();
     if (this.options.all) this.host.write(`${score}\n${positionText(feedback)}`);
-    else {
+    else if (this.fitsScreen(feedback) && !lacksRequirements) {
+      const warnings = typeErrors.slice(0, 1).map((error) => `Type error: ${error}`);
+      const screen = this.drawScreen(
+        { feedback, records, warnings, hasSummaryAbove: true },
+        pointersText(feedback.failure, target),
+      );
+      this.host.write(`${summaryText(records)}\n${score}\n${positionText(feedback)}\n${screen}\n`);
+    } else {
       this.printFailure(feedback);
-      const typeErrors = feedback.failure && isOwnWork(target) ? this.host.listTypeErrors(exercise) : [];
       this.host.write(closingText({ records, target, feedback, typeErrors, score }));
     }
 

@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { readFeedback } from "@workbook/course/internal/feedback";
+import type { CompactRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
@@ -13,6 +14,7 @@ import {
   failedToLoad,
   listCauseLines,
   type ShownFailure,
+  slipLabel,
   summarizeProof,
   todoAdvice,
 } from "@workbook/grading/feedback";
@@ -29,7 +31,7 @@ import { sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
 import { root } from "./installation.ts";
 import { indented } from "./print.ts";
-import { drawRun, runText } from "./run-diagram.ts";
+import { drawRun, paint, readColumns, runText } from "./run-diagram.ts";
 
 const statusIcons = { passed: green("✓"), failed: red("✗"), "not-started": dim("·"), error: yellow("!") };
 const idWidth = 17;
@@ -96,7 +98,7 @@ function labelled(label: string, text: string): string {
 }
 
 export function slipLines({ slips }: Pick<Explanation, "slips">): string[] {
-  return slips.map((slip) => `${bold(yellow("Likely slip:"))} ${slip}`);
+  return slips.map((slip) => `${bold(yellow(slipLabel))} ${slip}`);
 }
 
 /** A failure's notes, and the rules of the lesson that it breaks with their hints, or else the broken guarantee. */
@@ -106,12 +108,29 @@ function adviceLines(failure: Explanation): string[] {
 
   for (const line of listCauseLines(failure)) {
     const text = `${bold(line.label)} ${line.text}`;
-    if (line.kind === "guarantee") lines.push(text);
     if (line.kind === "rule") lines.push(`${text} ${dim(`(${locateRule(exercise, line)})`)}`);
-    if (line.kind === "hint")
-      lines.push(labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${line.name}`));
+    else if (line.kind === "hint") lines.push(hintLine(exercise, line.name));
+    else if (line.kind !== "slip") lines.push(text);
   }
   return lines;
+}
+
+function hintLine(exercise: string, name: string): string {
+  return labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`);
+}
+
+/** The commands and the page that go below a failure's screen, where a watch has its keys. */
+export function pointersText({ record, hints }: ShownFailure, target: Target): string {
+  const lines = [...hints.map(({ name }) => hintLine(record.exercise, name)), ...runPointers(record, target)];
+  return indented(lines.join("\n"), 2);
+}
+
+function runPointers(record: RequirementRecord, target: Target): string[] {
+  const { exercise, run, trace } = record;
+  return [
+    ...(trace ? [labelled("replay", describeReplay(root, record, target))] : []),
+    ...(run ? [labelled("page", pathToFileURL(runPagePath(exercise)).href)] : []),
+  ];
 }
 
 export function headingText({ heading, record }: Explanation): string {
@@ -124,21 +143,23 @@ export function headingText({ heading, record }: Explanation): string {
  * where a terminal leaves them in view. If the learner's next job is a `todo`, the failure belongs to a later step, and
  * is shown without its run.
  */
-export function failureText({ next, failure }: Feedback): string {
+export function failureText({ next, failure }: Feedback, replayed?: CompactRun): string {
   if (!failure) return "";
 
   const { id, message } = failure.record;
-  const lines = next === "write" ? [failure.aside, dim(`✗ ${id}: ${message}`)] : fullFailureLines(failure);
+  const lines = next === "write" ? [failure.aside, dim(`✗ ${id}: ${message}`)] : fullFailureLines(failure, replayed);
   return `\n${indented(lines.join("\n"), 2)}\n`;
 }
 
-function fullFailureLines(failure: ShownFailure): string[] {
+function fullFailureLines(failure: ShownFailure, replayed: CompactRun | undefined): string[] {
   const { message, run } = failure.record;
   const lines = [headingText(failure)];
   if (failure.aside) lines.push(failure.aside);
   lines.push(...slipLines(failure), "");
 
   if (run) lines.push(drawRun(run, 2, maxReportLines), "");
+  const details = replayed?.drawDetails(Math.max(40, readColumns() - 2), maxReportLines, paint) ?? [];
+  if (details.length > 0) lines.push(...details, "");
   lines.push(bold(red(`✗ ${message}`)));
   if (run) lines.push(...describeSetup(run).map(({ topic, text }) => labelled(topic, text)));
   return [...lines, ...adviceLines(failure)];
@@ -178,19 +199,15 @@ export function closingText(grade: ExerciseGrade): string {
 
 function followUpLines(failure: ShownFailure, { records, target, typeErrors }: ExerciseGrade): string[] {
   const { record, slips } = failure;
-  const { exercise, run, trace } = record;
   const failureCount = records.filter(({ status }) => status === "failed" || status === "error").length;
-  const page = pathToFileURL(runPagePath(exercise)).href;
   const location = locateVerdict(root, record, target);
 
   const lines: string[] = [];
   if (location) lines.push(labelled("file", location));
   // Repeat the likely oversight, such as a missing `await`: a long run pushes its first mention off the screen.
-  if (run && slips[0]) lines.push(`${yellow("slip:")}     ${slips[0]}`);
+  if (record.run && slips[0]) lines.push(`${yellow("slip:")}     ${slips[0]}`);
   for (const error of typeErrors) lines.push(`${yellow("types:")}    ${error}`);
-  if (trace) lines.push(labelled("replay", describeReplay(root, record, target)));
-  if (run) lines.push(labelled("page", page));
-  lines.push(...sameCauseLines(failure));
+  lines.push(...runPointers(record, target), ...sameCauseLines(failure));
   if (failureCount > 1 && !failedToLoad(record)) lines.push(dim("To see every run, add --all."));
   return lines;
 }
@@ -229,9 +246,12 @@ export function positionText(feedback: Feedback): string {
   return lines.length > 0 ? `${indented(lines.join("\n"), 2)}\n` : "";
 }
 
-function positionLines({ position }: Feedback): string[] {
+function positionLines({ next, position }: Feedback): string[] {
   if (!position) return [];
-  return [bold(position.step), ...(position.warning ? [position.warning] : [])];
+
+  // Below a failure, the bare title would read as its diagnosis.
+  const step = next === "fix" ? `Your progress: ${position.step}` : bold(position.step);
+  return [step, ...(position.warning ? [position.warning] : [])];
 }
 
 function joinIds(records: readonly RequirementRecord[]): string {

@@ -1,6 +1,6 @@
 /** Diagrams of runs in a terminal. */
 import { type Painter, type TextStyle, toText } from "@workbook/diagram";
-import { describeSetup } from "@workbook/diagram/internal";
+import { describeEvidence, describeSetup } from "@workbook/diagram/internal";
 import type { Trace } from "@workbook/harness";
 import { bold, cyan, dim, green, italic, magenta, red, yellow } from "./colours.ts";
 
@@ -54,5 +54,5 @@ export function runText(run: Trace, indentation: number): string {
 
   const setup = describeSetup(run).map(({ topic, text }) => `${topic}: ${text}`);
   const verdict = run.violation ? [bold(red(`✗ ${run.violation.sentence}`))] : [];
-  return [drawRun(run, indentation, maxRunLines), "", ...verdict, ...setup].join("\n");
+  return [drawRun(run, indentation, maxRunLines), "", ...verdict, ...describeEvidence(run), ...setup].join("\n");
 }

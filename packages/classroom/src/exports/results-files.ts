@@ -4,6 +4,7 @@
  * add explanations, and hide more before the deadline.
  */
 import type { RequirementRecord } from "@workbook/grading";
+import { createFeedback, type Lesson, listCauseLines } from "@workbook/grading/feedback";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -112,6 +113,8 @@ export interface GradedSubmission {
   readonly submission: CollectedSubmission;
   readonly grade: Grade;
   readonly result: Result | undefined;
+  /** For the rule and the hint of the failure to fix. */
+  readonly lesson?: Lesson;
 }
 
 /** Shown when grading failed. The details go only to the instructor. */
@@ -184,18 +187,30 @@ export function githubFiles(graded: GradedSubmission | undefined, settings: Clas
   );
   const table = rows.length === 0 ? [] : ["| requirement | points | |\n| --- | --- | --- |", ...rows];
 
+  const openRecords = view.result?.records.filter((record) => !isConcealed(view.settings, record)) ?? [];
+  const advice = graded.lesson ? describeFailureToFix(graded.lesson, openRecords) : [];
+
   const heading = `**${grade.task}: ${points}**\n`;
   const isFull = grade.final >= grade.worth;
   const failedIds = result?.records.filter(({ status }) => status !== "passed").map(({ id }) => id);
   const explanation = joinParts("\n", describeScaling(result?.records ?? []), explainOutcome(graded));
 
   return {
-    "comment.md": joinWithinLimit([heading, escapeMarkdown(explanation), "", ...table]),
+    "comment.md": joinWithinLimit([heading, escapeMarkdown(explanation), "", ...advice, ...table]),
     state: isFull ? "success" : "failure",
     // `grade.sh` reads this time, and regrades the commit once it has passed.
     description: isFull || !view.moreAfter ? points : `${points}, more after ${view.moreAfter.replace(/\.\d+/, "")}`,
     row: `${points} | ${failedIds?.join(", ") ?? escapeCell(explainOutcome(graded))}`,
   };
+}
+
+/** The failure that `npm run grade` would show, as paragraphs: its verdict, its rule and its hint. */
+function describeFailureToFix(lesson: Lesson, records: readonly RequirementRecord[]): string[] {
+  const { next, failure } = createFeedback(lesson, records);
+  if (next !== "fix" || describeLoadFailure(records)) return [];
+
+  const lines = [{ label: "To fix:", text: failure.record.message }, ...listCauseLines(failure)];
+  return lines.map(({ label, text }) => `**${label}** ${escapeCell(text)}\n`);
 }
 
 function joinWithinLimit(lines: readonly string[]): string {

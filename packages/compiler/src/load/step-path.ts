@@ -29,8 +29,10 @@ class PathBuilder {
   isCut = false;
   /** The lines by location, such as `coordinator.ts:31`. */
   private readonly lines = new Map<string, PathLine>();
-  /** The same lines by the location of their function, in the order in which the step reached the functions. */
-  private readonly functions = new Map<string, PathLine[]>();
+  /** The lines in the order in which the step first reached them. */
+  private readonly path: PathLine[] = [];
+  /** The location of each line's function. */
+  private readonly functions = new Map<PathLine, string | undefined>();
   private entryLine: PathLine | undefined;
   private awaitsEntry = true;
   private nextEffect = 0;
@@ -52,7 +54,11 @@ class PathBuilder {
     if (!this.entryLine) return {};
 
     const { file, line, text } = this.entryLine;
-    const path = [...this.functions.values()].flatMap((lines) => lines.sort((left, right) => left.line - right.line));
+    const path = this.path.map((current, index) => {
+      const previous = this.path[index - 1] ?? current;
+      const isReturn = !current.startsFunction && this.functions.get(current) !== this.functions.get(previous);
+      return isReturn ? { ...current, isReturn } : current;
+    });
     return { code: { place: `${file}:${line}`, text: text.trim() }, path };
   }
 
@@ -75,7 +81,7 @@ class PathBuilder {
     const index = this.nextEffect++;
     this.isCut = index >= this.effectCount;
 
-    const line = this.lines.get(location);
+    const line = this.bringForward(location);
     if (!line) return;
     if (this.isCut) line.isCut = true;
     else line.effects = [...(line.effects ?? []), index];
@@ -86,9 +92,28 @@ class PathBuilder {
     if (known) return known;
 
     const line = { file, line: number, text: this.files.get(file)?.[number - 1]?.trimEnd() ?? "", ran: false };
-    const functionLocation = `${file}:${functionLine}`;
-    this.lines.set(`${file}:${number}`, line);
-    this.functions.set(functionLocation, [...(this.functions.get(functionLocation) ?? []), line]);
+    this.append(line, `${file}:${functionLine}`);
     return line;
+  }
+
+  /**
+   * Repeats a line if a later one has had an effect, as in `send(to, decide())`, so that the effects stay in order. It
+   * does so only once, or a loop would fill the path.
+   */
+  private bringForward(location: string): PathLine | undefined {
+    const known = this.lines.get(location);
+    if (!known) return undefined;
+
+    const { file, line, text } = known;
+    const isOvertaken = this.path.slice(this.path.indexOf(known) + 1).some(({ effects }) => effects);
+    const isRepeated = this.path.some((other) => other !== known && other.file === file && other.line === line);
+    if (isOvertaken && !isRepeated) this.append({ file, line, text, ran: true }, this.functions.get(known));
+    return this.lines.get(location);
+  }
+
+  private append(line: PathLine, functionLocation: string | undefined): void {
+    this.lines.set(`${line.file}:${line.line}`, line);
+    this.functions.set(line, functionLocation);
+    this.path.push(line);
   }
 }

@@ -6,7 +6,6 @@ import { toHtml, toSvg } from "@workbook/diagram";
 import { toOverviewSvg } from "@workbook/diagram/compact";
 import type { RequirementRecord } from "@workbook/grading";
 import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
-import type { Trace } from "@workbook/harness";
 import type { TestCase, Vitest } from "vitest/node";
 
 /** The path of the pages of failing runs, to be followed by a run's token. */
@@ -16,7 +15,7 @@ export function toRunPagesPath(apiToken: string): string {
 
 /** Asks for a picture that fits below the banner's text, in a window of 1280×720. */
 export const overviewQuery = "overview";
-const overviewRoom = { width: 808, height: 470 };
+const overviewRoom = { width: 808, height: 440 };
 
 /** The end of a run's URL: its token, or a name if it's too long to have one. */
 export function identifyRun({ trace, exercise, id, steps }: RequirementRecord): string {
@@ -31,8 +30,10 @@ export async function serveRunPage(vitest: Vitest, request: IncomingMessage, res
   if (!test || !record?.run) return void response.writeHead(404).end("This run is out of date. Run the test again.");
   const isPage = request.headers.accept?.includes("text/html") === true;
   const { grade } = test.project.getProvidedContext();
-  const drawPicture = query === overviewQuery ? (run: Trace) => toOverviewSvg(run, overviewRoom) : toSvg;
-  const text = isPage ? toHtml(await addPathsAsGraded(record.run, record, grade)) : drawPicture(record.run);
+  const isOverview = query === overviewQuery;
+  const run = isPage || isOverview ? await addPathsAsGraded(record.run, record, grade) : record.run;
+  const drawPicture = () => (isOverview ? toOverviewSvg(run, overviewRoom) : toSvg(run));
+  const text = isPage ? toHtml(run) : drawPicture();
   response.writeHead(200, { "content-type": isPage ? "text/html; charset=utf-8" : "image/svg+xml", vary: "accept" });
   response.end(text);
 }

@@ -4,7 +4,7 @@
  */
 
 import { basename } from "node:path";
-import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
+import { type GradeSettings, type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
 import {
   type Explanation,
@@ -14,6 +14,7 @@ import {
   listCauseLines,
   todoAdvice,
 } from "@workbook/grading/feedback";
+import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import {
   describeReplay,
   describeTodo,
@@ -41,6 +42,7 @@ import { findUiOrigin } from "./run-pages.ts";
 /** The results of an exercise's requirements. */
 export interface Score {
   readonly exercise: string;
+  readonly settings: GradeSettings;
   readonly target: Target;
   readonly records: readonly RequirementRecord[];
   /** False if some requirements were filtered out, or did not get to run. */
@@ -118,7 +120,7 @@ export class Scoreboard implements Reporter {
 
     const { config, logger } = this.vitest;
     const summary =
-      scores.length === 1 ? summarize(scores[0]!, notes, config) : [...scores.map(describeScore), ...notes, ""];
+      scores.length === 1 ? await summarize(scores[0]!, notes, config) : [...scores.map(describeScore), ...notes, ""];
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
     const hasOneScreen = config.ui || process.stdout.isTTY;
     const origin = findUiOrigin(this.vitest);
@@ -179,8 +181,8 @@ export function tallyScores(modules: readonly TestModule[]): Score[] {
       exerciseModules.some(({ moduleId }) => basename(moduleId) === "visible.test.ts") &&
       suites.every((suite) => suite.errors().length === 0) &&
       !results.includes(undefined);
-    const target = targetIn(exerciseModules[0]!.project.getProvidedContext().grade, exercise, records[0].target);
-    return { exercise, target, records, isComplete };
+    const settings = exerciseModules[0]!.project.getProvidedContext().grade;
+    return { exercise, settings, target: targetIn(settings, exercise, records[0].target), records, isComplete };
   });
 }
 
@@ -198,7 +200,10 @@ export function describeScore({ exercise, records, isComplete }: Score): string 
  *
  * @param run the lines of the failure's run, which go above its verdict
  */
-export function advise({ exercise, target, records, isComplete }: Score, run: readonly string[] = []): string[] {
+export function advise(
+  { exercise, target, records, isComplete }: Omit<Score, "settings">,
+  run: readonly string[] = [],
+): string[] {
   const feedback = readFeedback(records, target);
   const { next, position, failure } = feedback;
   if (next === "move on") {
@@ -218,7 +223,7 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
   if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines, vanishedWork].filter(isText);
 
   const verdict = `To fix: ${record.id}: ${record.message}`;
-  return [...whereabouts, aside, ...run, verdict, ...fileLines, ...describeCause(failure)].filter(isText);
+  return [aside, ...run, verdict, ...fileLines, ...describeCause(failure), ...whereabouts].filter(isText);
 }
 
 /** The lines that follow a failure's verdict. */
@@ -227,14 +232,15 @@ export function describeCause(failure: Explanation): string[] {
 }
 
 /** The summary of a single exercise, with the run to fix. Vitest's own report has pushed that run off the screen. */
-function summarize(score: Score, notes: readonly string[], { ui, watch }: Vitest["config"]): readonly string[] {
+async function summarize(score: Score, notes: readonly string[], { ui, watch }: Vitest["config"]) {
   const summaryWith = (run: readonly string[]) => [describeScore(score), ...advise(score, run), ...notes];
   const { next, failure } = readFeedback(score.records, score.target);
   // The UI shows the run as a picture.
   if (ui || next !== "fix" || !failure.record.run) return [...summaryWith([]), ""];
 
   const replay = describeReplay(root, failure.record, score.target);
-  return fitSummary(summaryWith, failure.record.run, { replay, isWatching: watch });
+  const run = await addPathsAsGraded(failure.record.run, failure.record, score.settings);
+  return fitSummary(summaryWith, run, { replay, isWatching: watch });
 }
 
 function isText(line: string | undefined): line is string {

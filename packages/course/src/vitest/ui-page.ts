@@ -52,7 +52,7 @@ function show({ tone, lines, picture }) {
   if (!picture) return;
   const link = create("a", { href: picture.url, target: "_blank", title: "Step through this run" });
   link.append(create("img", { src: picture.url, alt: picture.description }));
-  banner.append(link);
+  banner.append(link, create("small", { textContent: "Click the picture to open the whole run, with the lines of every event." }));
 }
 async function refresh() {
   const asked = query();

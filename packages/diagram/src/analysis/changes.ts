@@ -175,20 +175,18 @@ function joinWithin(items: readonly string[], columns: number): string {
 /** A line to print under a step. */
 export interface ChangeLine {
   readonly text: string;
-  /** Present if the change destroys stored data: how, and in which of the node's fields. */
-  readonly loss?: { readonly kind: "removal" | "overwrite"; readonly field: string };
+  /** Present if the change destroys stored data. */
+  readonly loss?: "removal" | "overwrite";
   /** Present if the line isn't about a field. */
   readonly topic?: "nothing stored" | "timer";
 }
 
 function toLine(change: Change): ChangeLine {
-  const { path, before, after, items } = change;
+  const { before, after, items } = change;
   const text = describeChange(change);
   const onlyAdds = items ? items.removed.length === 0 : before === null;
   if (onlyAdds) return { text };
-
-  const [field = ""] = path.split(/[.[]/);
-  return { text, loss: { kind: items || after === null ? "removal" : "overwrite", field } };
+  return { text, loss: items || after === null ? "removal" : "overwrite" };
 }
 
 /**

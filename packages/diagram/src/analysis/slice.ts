@@ -4,7 +4,7 @@
  *
  * *Marked* events rank first, and are highlighted: the violation, the injected faults, and the events that match the
  * pattern of the lesson's rule that was broken. *Kept* events come next: the last changes to the nodes and values
- * involved in the verdict (the violation's message). The ranking is a heuristic that doesn't say where the bug is, and
+ * that the violation names, or that its events carry. The ranking is a heuristic that doesn't say where the bug is, and
  * a reader can always open the whole run.
  */
 import type { Trace, TracedMessage, TraceStep } from "@workbook/harness";
@@ -33,6 +33,8 @@ export interface RankedRow {
 const changesKept = 3;
 /** The most steps that a folded run keeps besides the marked ones. */
 const maxKeptSteps = 10;
+/** A message can carry hundreds of values. Only the first are followed through the run. */
+const maxKeys = 4;
 /** How far the messages that led to the violation are followed back. */
 const maxChainLength = 4;
 /** In a shorter run, marks wouldn't help. */
@@ -96,7 +98,6 @@ function listMarkedSteps(trace: Trace): number[] {
 function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
   const { steps, violation } = trace;
   const changes = listChanges(trace);
-  const verdictWords = new Set(splitWords(violation?.sentence ?? ""));
   const ownNodes = trace.nodes.filter((node) => !isProvided(trace, node));
 
   const newestFirst = steps.flatMap((step, index) => (idle[index] ? [] : { ...step, index })).reverse();
@@ -107,10 +108,10 @@ function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
 
   // The verdict often names a client, so the nodes that have answered it count too.
   const ending = [...followMessagesBack(findViolatingStep(trace), inputs), ...listLoopSteps(trace)];
-  const nodes = trace.nodes.filter(
-    (node) => verdictWords.has(node) || ending.some((step) => steps[step]?.node === node),
-  );
-  const keys = [...new Set(newestFirst.flatMap(mentions))].filter((value) => verdictWords.has(value));
+  const { nodes: wrongNodes = [], subjects = [], citedSteps = [], data } = violation ?? {};
+  const nodes = [...new Set([...wrongNodes, ...subjects, ...ending.flatMap((step) => steps[step]?.node ?? [])])];
+  const namedSteps = newestFirst.filter(({ index }) => index === ending[0] || citedSteps.includes(index));
+  const keys = [...new Set([...listValues(data), ...namedSteps.flatMap(mentions)])].slice(0, maxKeys);
   const stepsByKey = keys.map((key) => newestFirst.filter((step) => mentions(step).includes(key)));
   const lastChanges = [
     ...stepsByKey.map((group) => group.filter(isChanging)),
@@ -230,11 +231,6 @@ function listValues(data: unknown): string[] {
   if (typeof data === "string" || typeof data === "number") return [String(data)];
   if (!data || typeof data !== "object") return [];
   return Object.entries(data).flatMap(([name, value]) => (name === "type" ? [] : listValues(value)));
-}
-
-/** Splits a text so that names such as `order-1` and `c2.1.1` stay whole. */
-export function splitWords(text: string): string[] {
-  return text.match(/[\p{L}\p{N}_]+(?:[./-][\p{L}\p{N}_]+)*/gu) ?? [];
 }
 
 export function countEach<T>(items: readonly T[]): Map<T, number> {

@@ -41,6 +41,8 @@ const minTextWidth = 170;
 const columnGap = 12;
 const codeCharacterWidth = 7.3;
 const eventFontSize = 13;
+/** The share of a line that wrapped text fills, because it breaks between words. */
+const wrappedFill = 0.85;
 
 const phoneSpacing = { firstLaneX: 44, minGap: 22, textMargin: 16 };
 const desktopSpacing = { firstLaneX: 58, minGap: 28, textMargin: 26 };
@@ -113,15 +115,14 @@ export function describeRow(row: RowOnBoard, sent: readonly ArrowOnBoard[]): Row
   return { event, lane: sender ?? ownLane, isMessage: sender !== undefined, notes };
 }
 
-/** The number of a row's notes that fit whole. The first is shown in any case. */
-export function countFittingNotes({ event, notes }: RowText, columns: Columns, measure: Measure): number {
+/** For each of a row's notes, the number of lines that it takes together with those before it. */
+export function countNoteLines({ event, notes }: RowText, columns: Columns, measure: Measure): number[] {
   const { width, textLeft, eventWidth } = columns;
-  let room = width - textLeft - Math.max(eventWidth, measure(event, eventFontSize) + columnGap) - 16;
+  const room = Math.max(1, width - textLeft - Math.max(eventWidth, measure(event, eventFontSize) + columnGap) - 16);
 
-  for (const [index, { text, isCode }] of notes.entries()) {
-    const noteWidth = isCode ? text.length * codeCharacterWidth : measure(text, 12, 400);
-    room -= noteWidth + 8;
-    if (room < 0) return Math.max(1, index);
-  }
-  return notes.length;
+  let total = 0;
+  return notes.map(({ text, isCode }) => {
+    total += (isCode ? text.length * codeCharacterWidth : measure(text, 12, 400)) + 8;
+    return total <= room ? 1 : Math.ceil(total / (room * wrappedFill));
+  });
 }

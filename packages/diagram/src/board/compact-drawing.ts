@@ -6,7 +6,7 @@ import { itemAt } from "@workbook/harness/internal";
 import type { RowText } from "./compact-columns.ts";
 import { footHeight, nameHeight } from "./compact-scene.ts";
 import { colourOf, html, positionedDrawing } from "./drawings.ts";
-import { foldHeight } from "./folding.ts";
+import { foldHeight, noteLineHeight } from "./folding.ts";
 import type { Motion, Values } from "./motion.ts";
 import type { CompactParts, Position, Scene } from "./scene-types.ts";
 
@@ -77,7 +77,11 @@ function drawRow(
 
   const { style, classList } = sprite.element;
   const isPast = index < position.rows;
-  style.height = `${scene.rowHeight}px`;
+  const height = itemAt(scene.tops, index + 1) - itemAt(scene.tops, index);
+  const lineCount = Math.floor(height / noteLineHeight);
+  style.height = `${height}px`;
+  style.setProperty("--lines", String(lineCount));
+  classList.toggle("wraps", lineCount > 1);
   classList.toggle("later", !isPast);
   classList.toggle("bad", isPast && isAtFault);
   classList.toggle("key", isKey);

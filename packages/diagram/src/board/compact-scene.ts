@@ -5,10 +5,9 @@
 import { itemAt, lastOf } from "@workbook/harness/internal";
 import { createRouter, distance, interpolate } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";
-import { type Columns, countFittingNotes, describeRow, layOutColumns, type RowText } from "./compact-columns.ts";
-import { fitRows, type Room } from "./folding.ts";
+import { countNoteLines, describeRow, layOutColumns, type RowText } from "./compact-columns.ts";
+import { type FittedRows, fitRows, noteLineHeight, type Room } from "./folding.ts";
 import { groupMoves, type MoveGroup } from "./future.ts";
-import type { Measure } from "./measure.ts";
 import { arrowAt, isInFlight, nodeAt } from "./moment.ts";
 import type { ArrowOnBoard, RunOnBoard } from "./run.ts";
 import type { CompactParts, PlacedArrow, Position, Scene, Stage } from "./scene-types.ts";
@@ -33,11 +32,13 @@ export function layOutCompactScene(position: Position, stage: Stage): Scene {
   const dockHeight = Math.min(measureDock(docked, stage), room.height * 0.45);
   const reserved = headHeight + footHeight + dockHeight;
   const rowsRoom = { height: room.height - reserved, preferred: room.preferred - reserved };
-  const { rowHeight, heights, folds } = fitRows(run, rowsRoom, selected ?? visibleRows - 1);
+  const noteLines = allTexts.map((text) => countNoteLines(text, columns, measure));
+  const lineCounts = noteLines.map((counts) => counts.at(-1) ?? 1);
+  const { rowHeight, heights, folds } = fitRows(run, rowsRoom, selected ?? visibleRows - 1, lineCounts);
   const tops = [headHeight];
   for (const height of heights) tops.push(lastOf(tops) + height);
 
-  const texts = fitTexts(allTexts, (row) => heights[row] === rowHeight, columns, measure);
+  const texts = fitTexts(allTexts, noteLines, { heights, rowHeight });
   const compact = { ...columns, texts, folds, dockHeight, inFlight };
   const markAt = (row: number, lane: number) => ({
     x: columns.laneX(lane),
@@ -84,10 +85,17 @@ function measureDock(groups: readonly MoveGroup[], { width, measure }: Stage): n
 }
 
 /** The rows that aren't folded, each with the notes that fit. */
-function fitTexts(texts: readonly RowText[], isOpen: (row: number) => boolean, columns: Columns, measure: Measure) {
+function fitTexts(
+  texts: readonly RowText[],
+  noteLines: readonly number[][],
+  { heights, rowHeight }: Omit<FittedRows, "folds">,
+) {
   const entries = texts.flatMap((text, row) => {
-    if (!isOpen(row)) return [];
-    const count = countFittingNotes(text, columns, measure);
+    const height = itemAt(heights, row);
+    if (height < rowHeight) return [];
+
+    const lineCount = Math.floor(height / noteLineHeight);
+    const count = Math.max(1, itemAt(noteLines, row).filter((needed) => needed <= lineCount).length);
     return [[row, { ...text, notes: text.notes.slice(0, count), hasMore: count < text.notes.length }] as const];
   });
   return new Map(entries);

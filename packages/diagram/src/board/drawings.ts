@@ -2,7 +2,7 @@
  * The board's drawing primitives: lanes, messages, marks and captions. Each returns a `Drawing`, which `Motion`
  * animates.
  */
-import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
+import { firstOf, itemAt, lastOf, plainEventNames } from "@workbook/harness/internal";
 import { distance, interpolate, pathData } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";
 import { limitLength, type Measure } from "./measure.ts";
@@ -211,7 +211,7 @@ const shapes: Readonly<Record<string, string>> = {
   pause: "M-3 -4V4M3 -4V4",
   resume: "M-2.5 -4L4 0L-2.5 4Z",
 };
-const hollowKinds = new Set(["abort", "restart", "timer", "pause", "resume"]);
+const hollowKinds = new Set(["abort", "restart", "timer", ...plainEventNames]);
 
 function radiusOf(kind: string): string {
   if (kind in shapes) return "11";

@@ -2,7 +2,7 @@
  * Divides the available height among the rows of a compact board. If they would get too small to read, stretches of
  * unimportant rows are *folded*: replaced by one line, such as "Show events 4 to 9".
  */
-import type { MarkKind } from "../layout/rows.ts";
+import { isNodeEventName } from "@workbook/harness/internal";
 import type { RunOnBoard } from "./run.ts";
 
 /** The height that a board may take. */
@@ -33,10 +33,35 @@ const minRowHeight = 17;
 export const foldHeight = 16;
 /** If folds with text don't save enough, each is only a dashed line. The event numbers show what is missing. */
 const thinFoldHeight = 4;
-const faultKinds: readonly MarkKind[] = ["crash", "restart", "pause", "resume"];
+/** The height of each line of a row whose notes wrap. */
+export const noteLineHeight = 14;
+const maxNoteLines = 5;
 
-/** @param selected a row that stays open, whether or not it matters */
-export function fitRows(run: RunOnBoard, { height, preferred }: Room, selected?: number): FittedRows {
+/**
+ * @param selected a row that stays open, whether or not it matters
+ * @param lineCounts the lines that each row's notes need. They get them from the last row up, while there's room
+ */
+export function fitRows(
+  run: RunOnBoard,
+  room: Room,
+  selected?: number,
+  lineCounts: readonly number[] = [],
+): FittedRows {
+  const heights = run.rows.map(() => comfortableRowHeight);
+  let spare = Math.min(room.height, room.preferred) - heights.length * comfortableRowHeight;
+  for (const [row, count] of [...lineCounts.entries()].reverse()) {
+    const extra = (Math.min(count, maxNoteLines) - 1) * noteLineHeight;
+    if (extra > spare) continue;
+    heights[row] = comfortableRowHeight + extra;
+    spare -= extra;
+  }
+
+  const granted = heights.reduce((sum, height) => sum + height - comfortableRowHeight, 0);
+  const even = fitEvenRows(run, { height: room.height - granted, preferred: room.preferred - granted }, selected);
+  return granted === 0 ? even : { ...even, heights: heights.map((height) => Math.max(height, even.rowHeight)) };
+}
+
+function fitEvenRows(run: RunOnBoard, { height, preferred }: Room, selected?: number): FittedRows {
   const count = run.rows.length;
   const maxRowHeight = Number.isFinite(height) ? Math.max(usualRowHeight, height / 22) : usualRowHeight;
   const wanted = Math.min(maxRowHeight, Math.max(comfortableRowHeight, preferred / count));
@@ -72,7 +97,7 @@ function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefine
   const stretches: Fold[] = [];
   let from = 0;
   for (const [index, { isKey, isKept, isBroken, isAtFault, isInLoop, marks }] of rows.entries()) {
-    const isFault = marks.some(({ kind }) => faultKinds.includes(kind));
+    const isFault = marks.some(({ kind }) => isNodeEventName(kind) && kind !== "start");
     const staysOpen = pinned.has(index) || isKey || isKept || isBroken || isAtFault || isInLoop || isFault;
     if (!staysOpen) continue;
     if (index > from) stretches.push({ from, to: index });

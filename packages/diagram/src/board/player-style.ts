@@ -47,7 +47,8 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .path code{font-size:12px;white-space:pre-wrap;padding-left:8ch;text-indent:-8ch}
 .path small{margin-left:auto;padding-left:12px;line-height:18px;color:var(--ink);font-style:italic}
 .path .ran{background:var(--dawn);border-color:var(--now)}
-.path .header{margin-top:4px}
+.path :is(.header,.return){margin-top:3px}
+.path .return::before{content:"↩";position:absolute;left:29px;font-size:12px;line-height:18px;color:var(--soft)}
 .path .header code,.path .cut small{font-weight:700}
 ol.effects{padding-left:20px}
 ul{list-style:none}
@@ -75,6 +76,13 @@ summary{cursor:pointer;color:var(--soft)}
 .player:not(.bare) .frame{display:grid;grid-template-columns:minmax(0,1fr) 380px}
 .player.has-paths:not(.bare) .frame{grid-template-columns:minmax(0,1fr) minmax(380px,48%)}
 .beside{max-height:var(--limit);overflow:auto;border-top:0;border-left:1px solid var(--line)}
+}
+@container (min-width:481px){
+.bare.shows-path .frame{--whole:var(--room,min(80vh,680px));display:flex;flex-direction:column;max-height:var(--whole)}
+.bare.shows-path .stage{flex:none;--limit:calc(var(--whole) - min(var(--whole)*.42,var(--path-height)))}
+.bare.shows-path .beside{display:block;max-height:none;padding:0;border:0}
+.bare.shows-path .details>.path{display:block;margin-top:4px}
+.bare.shows-path :is(.legend,.details>:not(.path)){display:none}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}
 `;

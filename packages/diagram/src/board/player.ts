@@ -12,6 +12,9 @@ import { RowPanel } from "./row-panel.ts";
 
 /** Milliseconds per row during playback. */
 const msPerRow = 1800;
+const minPathLines = 5;
+/** In pixels, with some slack for lines that wrap. */
+const pathLineHeight = 24;
 
 /** Options and callbacks from the page that plays a run. */
 export interface PlayerOptions {
@@ -26,8 +29,8 @@ export interface PlayerOptions {
   /** Called with a move that the reader makes at the line. A page that offers moves must handle it. */
   readonly onMove?: (choice: Choice, rows: number) => void;
   /**
-   * Embeds the player as a pane of a page that has controls of its own. The player starts as a bare board, on which a
-   * click or a key only selects a row.
+   * Embeds the player as a pane of a page that has controls of its own. The player starts as a bare board above the
+   * lines that the selected row ran. A click or a key only selects a row.
    * @internal
    */
   readonly pane?: {
@@ -98,6 +101,9 @@ export class RunPlayer {
     this.pause();
     this.run = run;
     this.player.classList.toggle("has-paths", run.openingRow !== undefined);
+    // The room for the code depends on the run alone, so that the board stays in place from event to event.
+    const lineCount = run.told[run.openingRow ?? 0]?.path?.length ?? 0;
+    this.player.style.setProperty("--path-height", `${Math.max(minPathLines, lineCount) * pathLineHeight}px`);
     this.tables.load(run);
     this.remarks.textContent = (run.remarks ?? []).map(printable).join(" ");
     renderLegend(run, this.legend);
@@ -134,6 +140,7 @@ export class RunPlayer {
   select(rows: number): void {
     this.pause();
     const showsWholeRun = this.options.pane?.isPlayingOn() === false;
+    this.player.classList.toggle("shows-path", showsWholeRun && this.run.openingRow !== undefined);
     this.goToRow(rows, showsWholeRun ? this.run.rows.length : rows);
   }
 

@@ -73,7 +73,7 @@ function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLEleme
 function renderCode({ path, code }: RowDetails, into: HTMLElement): void {
   if (path) {
     const frame = html("div", { class: "path", role: "group", "aria-label": "The lines that ran" }, into);
-    for (const line of path) renderPathLine(line, frame);
+    for (const [index, line] of path.entries()) renderPathLine(line, path[index - 1], frame);
     return;
   }
 
@@ -84,16 +84,18 @@ function renderCode({ path, code }: RowDetails, into: HTMLElement): void {
   }
 }
 
-function renderPathLine({ file, line, text, ran, startsFunction, note, isCut }: NotedLine, into: HTMLElement): void {
+function renderPathLine(noted: NotedLine, previous: NotedLine | undefined, into: HTMLElement): void {
+  const { file, line, text, ran, startsFunction, isReturn, note, isCut } = noted;
   const row = html("p", {}, into);
   row.classList.toggle("ran", ran);
   row.classList.toggle("header", startsFunction);
+  row.classList.toggle("return", isReturn === true);
   row.classList.toggle("cut", isCut);
 
   html("span", {}, row, String(line));
   html("code", {}, row, printable(text.replaceAll("\t", "  ")));
   if (note !== "") html("small", {}, row, printable(note));
-  if (startsFunction) html("small", {}, row, printable(`${file}:${line}`));
+  if (startsFunction || file !== previous?.file) html("small", {}, row, printable(`${file}:${line}`));
 }
 
 /** The panel's lists, by their CSS class. */

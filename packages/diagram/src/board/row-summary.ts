@@ -1,5 +1,5 @@
 /** Sums up a row for the board's compact form, in phrases that are short enough to fit a column uncut. */
-import { itemAt } from "@workbook/harness/internal";
+import { itemAt, nodeEventNames } from "@workbook/harness/internal";
 import type { Arrow, Layout } from "../layout/layout.ts";
 import type { MarkKind, PlacedMark } from "../layout/rows.ts";
 import { shortenNames } from "../printable.ts";
@@ -9,7 +9,7 @@ import type { RowSummary } from "./run.ts";
 const actionKinds: readonly MarkKind[] = ["failure", "crash", "commit", "abort", "emit"];
 const recordKinds: readonly MarkKind[] = ["force", "write"];
 /** What can cause a step. The cause is the step's first mark. */
-const triggerKinds: readonly MarkKind[] = ["arrival", "timer", "start", "restart", "pause", "resume", "crash"];
+const triggerKinds: readonly MarkKind[] = ["arrival", "timer", ...nodeEventNames];
 
 export function summarizeRow(layout: Layout, row: number): RowSummary {
   const { marks, number } = itemAt(layout.rows, row);

@@ -100,11 +100,12 @@ svg text{font:600 13px system-ui,"Noto Sans",sans-serif}
 .line>*{overflow:hidden;text-overflow:ellipsis}
 .line .event{flex:none;min-width:var(--event);max-width:100%;padding-right:10px}
 .line .notes{font-size:12px;font-weight:400}
+.wraps .notes{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines);white-space:normal;overflow-wrap:anywhere;line-height:14px}
+.wraps .notes code{display:inline;line-height:12px;white-space:inherit}
 .line code{padding:0;color:inherit}
 .line .notes>*+*::before,.foot span+span::before{content:", "}
 .line .more::after{content:" …"}
 .line.key b,.line.bad b{font-weight:650;color:inherit}.row.line b::before{content:none}
-.line.bad .notes{font-weight:650}
 .line.later .event{color:inherit!important}
 .fold{right:0;width:100%;padding-left:var(--text);text-align:left;font-size:12px;line-height:16px;color:var(--soft);cursor:pointer;outline-offset:-3px}
 .fold::before{content:"";position:absolute;left:8px;width:calc(var(--text) - 16px);top:50%;border-top:1.5px dashed var(--lane)}

@@ -3,17 +3,20 @@
  * importance, and the remaining lines are dealt out in rounds to the events that were cut short. Both forms in forms.ts
  * are tried (a diagram with a lane per node, and a plain list), and the one that omits less is shown. analysis/slice.ts
  * ranks the events, and defines "marked" and "kept".
+ *
+ * Below the events go the fields that the violation names and, for a replayed run, the lines that one event ran.
  */
 
 import type { Trace } from "@workbook/harness";
-import { type FunctionCall, findFailedCall, firstOf, itemAt } from "@workbook/harness/internal";
-import { type RankedRow, rankRows } from "../analysis/slice.ts";
+import { type FunctionCall, findFailedCall, firstOf, itemAt, lastOf } from "@workbook/harness/internal";
+import { countEach, type Fault, type RankedRow, rankRows } from "../analysis/slice.ts";
 import { drawCall, drawPrinted } from "../call/call-text.ts";
 import { type Layout, layOutForReader } from "../layout/layout.ts";
-import { clip, displayWidth } from "../printable.ts";
-import { describeHiddenRows, describeWaits } from "../text/slice-text.ts";
+import { clip, displayWidth, wrapWithin } from "../printable.ts";
+import { CodeFrames } from "../text/code-frames.ts";
 import { describeLoop, formatRowNumber, listRowChanges, sortLossesFirst } from "../text/step-text.ts";
 import { type Painter, TextLine } from "../text/text-chart.ts";
+import { describeEvidence } from "../words/evidence.ts";
 import { type Canvas, createLanesForm, createListForm, type DrawnEvent, type Form } from "./forms.ts";
 import { listPhrases, type Phrase, Weight } from "./phrases.ts";
 
@@ -30,10 +33,11 @@ export interface FittedRun {
 /** The events that got lines. */
 type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
 
-/** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
-const markedLines = 2;
 /** Lanes are easier to read than a list, unless their notes make them this much taller. */
 const maxLanesGrowth = 1.35;
+const maxLinesPerEvent = 12;
+/** If both don't fit, the code gets this share of the height, and never fewer lines than this. */
+const codeRoom = { share: 0.4, minLines: 5 };
 
 /** A run that can be drawn at any size. */
 export class CompactRun {
@@ -51,6 +55,8 @@ export class CompactRun {
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
   private readonly call: FunctionCall | undefined;
+  private readonly frames: CodeFrames | undefined;
+  private readonly evidence: readonly string[];
 
   constructor(trace: Trace) {
     this.call = findFailedCall(trace);
@@ -68,6 +74,10 @@ export class CompactRun {
     const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
     this.numberColumns = Math.max("start".length, `✗${rows.at(-1)?.number ?? ""}`.length);
     this.gutter = this.numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+
+    this.evidence = describeEvidence(trace);
+    this.frames = trace.steps.some(({ path }) => path) ? new CodeFrames(trace) : undefined;
+    if (this.frames) this.select(this.frames.openingRow);
   }
 
   /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
@@ -75,8 +85,14 @@ export class CompactRun {
     return this.ranked.filter(({ isKey }) => isKey).flatMap(({ row }) => itemAt(this.layout.rows, row).number ?? []);
   }
 
-  /** Selects a row. Later calls of `draw` always include it, and mark it with `▶`. */
-  select(row: number | undefined): void {
+  /** Selects an earlier or a later event, if the run has the lines that they ran. */
+  moveSelection(distance: number): void {
+    if (this.selectedRow === undefined) return;
+    this.select(Math.max(0, Math.min(this.layout.rows.length - 1, this.selectedRow + distance)));
+  }
+
+  /** The selected row is always drawn, with the mark `▶`. */
+  private select(row: number): void {
     const selected = this.byImportance.find((ranked) => ranked.row === row);
     const others = this.byImportance.filter((ranked) => ranked !== selected);
     this.ranked = selected ? [{ ...selected, isKey: true, isRequired: true }, ...others] : others;
@@ -91,11 +107,28 @@ export class CompactRun {
     }
 
     const printed = this.call ? drawPrinted(this.call, { width, paint }) : [];
-    const run = this.drawEvents(width, height - printed.length, paint);
-    return { ...run, lines: [...printed, ...run.lines] };
+    const details = this.drawDetails(width, this.measureCodeRoom(height - printed.length), paint);
+    const run = this.drawEvents(width, height - printed.length - details.length, paint);
+    return { ...run, lines: [...printed, ...run.lines, ...details] };
   }
 
-  private drawEvents(width: number, height: number, paint?: Painter): FittedRun {
+  /** The fields that the violation names, and the lines that the selected event ran. */
+  drawDetails(width: number, maxCodeLines: number, paint?: Painter): string[] {
+    const evidence = this.evidence.flatMap((text) => wrapWithin(text, width, 3));
+    const code = this.frames?.draw(this.selectedRow ?? 0, width, paint, maxCodeLines) ?? [];
+    return [...evidence.map((text) => new TextLine(width).write(0, text, "write").toString(paint)), ...code];
+  }
+
+  /** The code may take all that the events leave, and its own share unless that would hide a marked event. */
+  private measureCodeRoom(height: number): number {
+    // Two lines are for the lanes' names and a remark.
+    const room = height - 2 - this.evidence.length;
+    const markedCount = this.ranked.filter(({ isKey }) => isKey).length;
+    const ownShare = Math.min(Math.floor(height * codeRoom.share), room - markedCount);
+    return Math.max(codeRoom.minLines, ownShare, room - this.ranked.length);
+  }
+
+  drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
     const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
 
@@ -161,10 +194,9 @@ export class CompactRun {
     };
 
     for (const row of fitsWhole ? this.ranked : this.pickMarkedRows(spareLines)) grant(row, 1);
-    if (!fitsWhole) extend(markedLines, Weight.send);
     for (const row of this.ranked) if (!events.has(row) && !row.isIdle) grant(row, 1);
     for (const weight of [Weight.send, Weight.detail, Weight.timer])
-      for (let maxLines = 2; maxLines <= height; maxLines++) extend(maxLines, weight);
+      for (let maxLines = 2; maxLines <= maxLinesPerEvent; maxLines++) extend(maxLines, weight);
     return events;
   }
 
@@ -209,4 +241,30 @@ export class CompactRun {
 
 function countLines(events: Allocation): number {
   return [...events.values()].reduce((sum, { lines }) => sum + lines.length, 0);
+}
+
+/** Says how many events are left out, if any, and counts the faults among them. */
+function describeHiddenRows({ rows }: Layout, hiddenRows: readonly RankedRow[]): string | undefined {
+  const omittedCount = (rows.find(({ number }) => number !== undefined)?.number ?? 1) - 1;
+  const count = omittedCount + hiddenRows.filter(({ row }) => itemAt(rows, row).number !== undefined).length;
+  if (count === 0) return undefined;
+
+  const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
+  // The faults in the beginning of a very long run aren't known.
+  const faultNote = faults.length === 0 || omittedCount > 0 ? "" : `, with ${faults.join(", ")}`;
+  return `Not shown: ${count} of ${lastOf(rows).number} events${faultNote}.`;
+}
+
+/** The nodes that wait forever, grouped by what they wait for. */
+function describeWaits({ waits, lanes }: Layout): string {
+  const descriptions = [...new Set(waits.map(({ text }) => text))].map((text) => {
+    const names = waits.filter((wait) => wait.text === text).map(({ lane }) => itemAt(lanes, lane).title);
+    return `${names.join(", ")}: ${text}`;
+  });
+  return descriptions.join("; ");
+}
+
+function formatFaultCount([fault, count]: [Fault, number]): string {
+  if (count === 1) return `1 ${fault}`;
+  return fault === "crash" ? `${count} crashes` : `${count} ${fault}s`;
 }

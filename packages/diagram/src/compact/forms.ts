@@ -4,7 +4,7 @@
 import { firstOf, isNodeEventName, itemAt, lastOf } from "@workbook/harness/internal";
 import { type Arrow, duplicateNote, type Layout } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
-import { sentAtNote, signs } from "../text/text.ts";
+import { sentAtNote, signs } from "../text/step-text.ts";
 import { TextLine } from "../text/text-chart.ts";
 import {
   type PackedEvent,

@@ -1,6 +1,6 @@
 /**
  * A picture of a whole run for a given room: the usual diagram if it's still legible there, and otherwise the compact
- * one.
+ * one. Below it are the lines that one event ran.
  */
 import type { Trace } from "@workbook/harness";
 import { element, escaped, formatCoordinate } from "../printable.ts";
@@ -34,24 +34,32 @@ const colours: Partial<Record<TextStyle, string>> = {
 
 export function toOverviewSvg(trace: Trace, room: { readonly width: number; readonly height: number }): string {
   const maxLines = Math.floor((room.height - 2 * margin) / cell.height);
-  const usual = trace.steps.length <= maxLines ? drawSvg(trace, { width: room.width, heading: false }) : undefined;
-  const isLegible = usual && usual.height * minScale <= room.height && usual.width * minScale <= room.width;
-  if (isLegible) return usual.markup;
-
   const columns = Math.floor((room.width - 2 * margin) / cell.width);
   const paint = (text: string, style: TextStyle) =>
     element("tspan", { style: `fill:var(--${colours[style] ?? "ink"})` }, escaped(text));
-  const { lines } = new CompactRun(trace).draw(columns, maxLines, paint);
+  const run = new CompactRun(trace);
+
+  const details = run.drawDetails(columns, maxLines, paint);
+  const usual = trace.steps.length <= maxLines ? drawSvg(trace, { width: room.width, heading: false }) : undefined;
+  const scale = usual
+    ? Math.min(1, room.width / usual.width, (room.height - details.length * cell.height) / usual.height)
+    : 0;
+  const picture = scale >= minScale ? usual : undefined;
+  if (picture && details.length === 0) return picture.markup;
+
+  const top = margin + (picture ? Math.ceil(picture.height * scale) : 0);
+  const lines = picture ? details : run.draw(columns, maxLines, paint).lines;
 
   // Each character has its own position, because a sign from a fallback font would shift the rest of its line.
   const x = Array.from({ length: columns }, (_, column) => formatCoordinate(margin + column * cell.width)).join(" ");
-  const height = lines.length * cell.height + 2 * margin;
-  const font = "text{font:12px ui-monospace,'DejaVu Sans Mono',Menlo,Consolas,monospace;white-space:pre}";
+  const height = top + lines.length * cell.height + margin;
+  const font = "text.cells.cells{font:12px ui-monospace,'DejaVu Sans Mono',Menlo,Consolas,monospace;white-space:pre}";
   return element(
     "svg",
     svgAttributes(room.width, height),
     element("style", {}, palette("svg", "auto") + font),
     element("rect", { width: room.width, height, style: "fill:var(--ground)" }),
-    ...lines.map((line, row) => element("text", { x, y: margin + (row + 0.8) * cell.height }, line)),
+    picture ? element("g", { transform: `scale(${scale})` }, picture.markup) : "",
+    ...lines.map((line, row) => element("text", { class: "cells", x, y: top + (row + 0.8) * cell.height }, line)),
   );
 }

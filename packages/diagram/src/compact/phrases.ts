@@ -4,7 +4,6 @@
  */
 import { itemAt, lastOf, type NonEmpty } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
-import { splitWords } from "../analysis/slice.ts";
 import type { Layout } from "../layout/layout.ts";
 import type { MarkKind } from "../layout/rows.ts";
 import { clip, displayWidth, shortenNames, wrap } from "../printable.ts";
@@ -20,8 +19,6 @@ export const Weight = {
   send: 2,
   /** A log write, an emitted observation, a change that removes or overwrites data, or the note "stores nothing". */
   record: 3,
-  /** The phrase contains an id or a number, such as `T1`, that is also in the violation's message. */
-  evidence: 4,
   /** The event's trigger, a decision, or a crash. */
   essential: 6,
 } as const;
@@ -43,11 +40,8 @@ const maxPhraseColumns = 160;
 
 /** An event's trigger, its effects in order, and then what it changed. */
 export function listPhrases(layout: Layout, row: number, changes: readonly ChangeLine[]): Phrase[] {
-  const verdictWords = new Set(splitWords(layout.violation?.sentence ?? ""));
-  const isEvidence = (text: string) => splitWords(text).some((word) => /\d/.test(word) && verdictWords.has(word));
-  const weigh = ({ text, isEssential, mark }: Part) => {
+  const weigh = ({ isEssential, mark }: Part) => {
     if (isEssential) return Weight.essential;
-    if (isEvidence(text)) return Weight.evidence;
     return mark?.kind === "send" ? Weight.send : Weight.record;
   };
 

@@ -28,7 +28,7 @@ export function annotate(trace: Trace, layout: Layout): Annotations {
   const { rows, violation } = layout;
   const rowOf = (step: number) => rows.findIndex(({ steps }) => steps.includes(step));
   const rowsAtFault = new Set(findStepsAtFault(trace).map(rowOf));
-  const hasOwnRow = trace.violation && (isStuck(trace.violation) || rowsAtFault.size === 0);
+  const hasOwnRow = rowsAtFault.size === 0;
 
   return {
     verdict: violation && { row: hasOwnRow ? rows.length : violation.row, text: `✗ ${violation.sentence}` },

@@ -31,21 +31,33 @@ export class CodeFrames {
     this.openingRow = findOpeningRow(trace, this.rows) ?? this.rows.length - 1;
   }
 
-  draw(row: number, width: number, paint?: Painter): string[] {
+  /** If the lines don't fit the height, those without a note go first. */
+  draw(row: number, width: number, paint?: Painter, height = Infinity): string[] {
     const { steps = [], number } = this.rows[row] ?? {};
     const name = number === undefined ? "At the start" : `In event ${number}`;
-    const lines = wrap(`${name}, ${this.summarize(steps)}`, width).map((text) =>
+    const title = wrap(`${name}, ${this.summarize(steps)}`, width).map((text) =>
       new TextLine(width).write(0, text, "name"),
     );
 
-    let indentation = 0;
-    for (const line of describePath(this.trace, steps)) {
-      const text = printable(line.text.replaceAll("\t", "  "));
-      const ownIndentation = text.length - text.trimStart().length;
-      if (line.startsFunction) indentation = ownIndentation;
-      lines.push(...drawLine({ ...line, text: text.slice(Math.min(indentation, ownIndentation)) }, width));
-    }
-    return lines.map((line) => line.toString(paint));
+    const path = describePath(this.trace, steps);
+    const byWeight = path.toReversed().sort((left, right) => weigh(right, path) - weigh(left, path));
+    const drawHeaviest = (count: number) => {
+      const kept = new Set(byWeight.slice(0, count));
+      const lines = drawPath(
+        path.filter((line) => kept.has(line)),
+        width,
+      );
+      const omittedCount = path.filter((line) => !kept.has(line) && !isOnlyHeader(line)).length;
+      const remark = clip(
+        `… and ${omittedCount} more; replay with --event ${number ?? 0} has them all`,
+        width - gutter,
+      );
+      return omittedCount === 0 ? lines : [...lines, new TextLine(width).write(gutter, remark, "muted")];
+    };
+
+    let count = Math.min(path.length, height);
+    while (count > 1 && title.length + drawHeaviest(count).length > height) count--;
+    return [...title, ...drawHeaviest(count)].map((line) => line.toString(paint));
   }
 
   private summarize(indexes: readonly number[]): string {
@@ -59,10 +71,26 @@ export class CodeFrames {
   }
 }
 
+function weigh(line: NotedLine, path: readonly NotedLine[]): number {
+  if (isOnlyHeader(line)) return 0;
+  if (line === path.at(-1)) return 3;
+  return line.note === "" ? 1 : 2;
+}
+
+/** Removes the indentation that all lines share, and names the file wherever it changes. */
+function drawPath(path: readonly NotedLine[], width: number): TextLine[] {
+  const lines = path.map((line) => ({ ...line, text: printable(line.text.replaceAll("\t", "  ")) }));
+  const indentation = Math.min(...lines.map(({ text }) => text.length - text.trimStart().length));
+
+  return lines.flatMap((line, index) => {
+    const location = line.file === lines[index - 1]?.file ? "" : line.file;
+    return drawLine({ ...line, text: line.text.slice(indentation) }, location, width);
+  });
+}
+
 /** A note that doesn't fit beside its code goes below it. */
-function drawLine(line: NotedLine, width: number): TextLine[] {
-  const { file, text, startsFunction, note, isCut } = line;
-  const location = startsFunction ? file : "";
+function drawLine(line: NotedLine, location: string, width: number): TextLine[] {
+  const { text, note, isCut } = line;
   const margin = printable([note && `← ${note}`, location].filter(Boolean).join("  "));
 
   // A header is clipped to leave room for its margin, while other code is wrapped.
@@ -94,7 +122,7 @@ function isOnlyHeader({ ran, isCut }: NotedLine): boolean {
 
 /** Draws the pieces of a wrapped line. Only the first has the line's number. */
 function drawCode(line: NotedLine, pieces: readonly string[], width: number): TextLine[] {
-  const number = String(line.line).padStart(gutter - 3);
+  const number = `${line.isReturn ? "↩" : ""}${line.line}`.padStart(gutter - 3);
   const bar = line.ran ? "▌" : " ";
   const style = isOnlyHeader(line) ? "muted" : undefined;
 

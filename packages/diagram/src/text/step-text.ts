@@ -1,11 +1,10 @@
 /** The words for one step in a text report: what its node does, and what that changes. */
 import type { Trace } from "@workbook/harness";
-import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
+import { firstOf, itemAt, lastOf, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { type ChangeLine, describeSteps } from "../analysis/changes.ts";
-import { splitWords } from "../analysis/slice.ts";
 import { type Arrow, duplicateNote, type Layout } from "../layout/layout.ts";
-import { earlyNote, type PlacedMark } from "../layout/rows.ts";
-import { shortenNames, wrap, wrapWithin } from "../printable.ts";
+import { earlyNote, type MarkKind, type PlacedMark } from "../layout/rows.ts";
+import { shortenNames } from "../printable.ts";
 
 const maxChangesPerRow = 6;
 
@@ -24,7 +23,7 @@ export function listRowChanges(trace: Trace, { rows }: Layout): ChangeLine[][] {
 
 /** Removals, then overwrites, then the rest: a bug is usually where data is lost. */
 export function sortLossesFirst(changes: readonly ChangeLine[]): ChangeLine[] {
-  const rank = ({ loss }: ChangeLine) => ["removal", "overwrite", undefined].indexOf(loss?.kind);
+  const rank = ({ loss }: ChangeLine) => ["removal", "overwrite", undefined].indexOf(loss);
   return changes.toSorted((left, right) => rank(left) - rank(right));
 }
 
@@ -48,43 +47,10 @@ export function formatRowNumber({ rows, violation, keyRows }: Layout, row: numbe
   return keyRows?.has(row) ? `•${number}` : `${number}`;
 }
 
-/** Only a message of several hundred characters is ever cut. */
-const maxEssentialLines = 10;
-
-/**
- * Describes a step in about `height` lines, of which all but the first are indented. A step with too many effects loses
- * whole ones, never a part of one. Those that share a word with the violation's message go last.
- */
-export function describeRow(layout: Layout, row: number, columns: number, height: number): string[] {
-  const parts = listParts(layout, row);
-  const violationWords = new Set(splitWords(layout.violation?.sentence ?? ""));
-  const weigh = ({ text, ending }: Part) =>
-    splitWords(text).filter((word) => violationWords.has(word)).length + +(ending === "");
-  const optionalParts = parts
-    .filter(({ isEssential }) => !isEssential)
-    .sort((left, right) => weigh(right) - weigh(left));
-
-  const join = (count: number) => {
-    const omittedParts = new Set(optionalParts.slice(count));
-    const texts = parts
-      .filter((part) => !omittedParts.has(part))
-      .map(({ actor = "", text, ending }) => actor + text + ending);
-    return shortenNames(texts.join("; ")) + (omittedParts.size > 0 ? ` (+${omittedParts.size} more)` : "");
-  };
-
-  let count = Math.min(optionalParts.length, 8 * height);
-  while (count > 1 && wrap(join(count), columns - 2).length > height) count--;
-  const text = join(count);
-  const lines = wrap(text, columns).length === 1 ? [text] : wrapWithin(text, columns - 2, maxEssentialLines);
-  return lines.map((line, index) => (index === 0 ? line : `  ${line}`));
-}
-
 /** One action within a step. */
 export interface Part {
   /** The mark that it describes; absent if only the network acted. */
   readonly mark?: PlacedMark;
-  /** The node that acts, in its first part. */
-  readonly actor?: string;
   readonly text: string;
   /** The sender or the receivers of a message. */
   readonly ending: string;
@@ -106,13 +72,7 @@ export function listParts(layout: Layout, row: number): Part[] {
       parts[parts.length - 1] = { ...last, ending: `${last.ending},${ending.replace(" to", "")}` };
     else {
       const isEssential = isFirst || ["crash", "commit", "abort", "failure"].includes(mark.kind);
-      parts.push({
-        mark,
-        actor: isFirst ? `${itemAt(layout.lanes, mark.lane).title}: ` : "",
-        text,
-        ending,
-        isEssential,
-      });
+      parts.push({ mark, text, ending, isEssential });
     }
   }
   return parts;
@@ -146,4 +106,36 @@ function describeNetworkStep({ arrows, lanes, rows }: Layout, row: number, banne
 
   const text = `the network ${duplicate ? "duplicates" : "drops"} ${arrow.label}`;
   return { text, ending: ` from ${itemAt(lanes, arrow.from.lane).title} to ${arrow.to}`, isEssential: true };
+}
+
+/**
+ * Names the step that sent a message if its sender has acted since, because the arrow would otherwise seem to start at
+ * the later step.
+ */
+export function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
+  const since = rows.slice(from.row + 1, index);
+  if (!since.some(({ marks }) => marks.some(({ lane }) => lane === from.lane))) return "";
+  const number = rows[from.row]?.number;
+  if (number !== undefined) return `, sent at ${number}`;
+  return rows[1]?.number === 1 ? ", sent at start" : ", sent earlier";
+}
+
+/** The sign of each kind. All signs differ, except that a start and a restart look alike. */
+export const signs: Readonly<Record<MarkKind, string>> = {
+  ...eventSigns(),
+  arrival: "│",
+  timer: "◊",
+  send: "├",
+  force: "■",
+  write: "□",
+  commit: "●",
+  abort: "○",
+  emit: "▲",
+  printed: "≡",
+  failure: "!",
+};
+
+function eventSigns(): Record<NodeEventName, string> {
+  const signs = Object.entries(nodeEvents).map(([name, { mark }]) => [name, mark.sign]);
+  return Object.fromEntries(signs) as Record<NodeEventName, string>;
 }

@@ -1,8 +1,9 @@
 /** Renders a trace as a space-time diagram in terminal text. */
 
 import type { Trace } from "@workbook/harness";
-import { findFailedCall, itemAt, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { findFailedCall, itemAt } from "@workbook/harness/internal";
 import { drawFailedCall } from "../call/call-text.ts";
+import { CompactRun } from "../compact/fit.ts";
 import {
   type Arrow,
   describeContext,
@@ -11,11 +12,10 @@ import {
   type Layout,
   layOutForReader,
 } from "../layout/layout.ts";
-import type { MarkKind, PlacedMark, Row } from "../layout/rows.ts";
+import type { PlacedMark, Row } from "../layout/rows.ts";
 import { clip, displayWidth, wrapWithin } from "../printable.ts";
 import { listRemarks } from "../words/setup.ts";
-import { listSlice } from "./slice-text.ts";
-import { describeLoop, formatRowNumber, listRowChanges } from "./step-text.ts";
+import { describeLoop, formatRowNumber, listRowChanges, sentAtNote, signs } from "./step-text.ts";
 import {
   type Painter,
   TextChart,
@@ -33,8 +33,8 @@ export interface TextOptions {
   /** Colours the text. Without it, the text is plain and carries the same information. */
   readonly paint?: Painter;
   /**
-   * The maximum number of lines. Setting it omits the heading and the verdict, and reduces a longer run to a list of
-   * the steps that matter most.
+   * The maximum number of lines. Setting it omits the heading and the verdict, and gives a longer run about one
+   * line for each event, or only for those that matter most.
    */
   readonly atMost?: number;
   /** Whether to begin with the violation's message and the cluster's name. Default: true. */
@@ -70,11 +70,13 @@ function drawRun(trace: Trace, { width = 80, paint, atMost, heading = true }: Te
   const isFullReport = atMost === undefined;
   const mayFitChart = columns && layout.rows.length <= maxLines;
   const chart = mayFitChart && drawChart(trace, layout, columns, isFullReport);
-  const lines = chart && chart.length <= maxLines ? chart : listSlice(trace, layout, width, maxLines);
+  const render = (lines: readonly TextLine[]) => lines.map((line) => line.toString(paint));
+  const run =
+    chart && chart.length <= maxLines ? render(chart) : new CompactRun(trace).drawEvents(width, maxLines, paint).lines;
+  if (!isFullReport) return run.join("\n");
 
-  if (isFullReport && heading) lines.unshift(...drawHeading(trace, layout, width));
-  if (isFullReport) lines.push(...drawVerdict(layout, width));
-  return lines.map((line) => line.toString(paint)).join("\n");
+  const top = heading ? drawHeading(trace, layout, width) : [];
+  return [...render(top), ...run, ...render(drawVerdict(layout, width))].join("\n");
 }
 
 function drawHeading(trace: Trace, layout: Layout, width: number): TextLine[] {
@@ -200,39 +202,7 @@ function endsOf({ from, end }: Arrow): { from: number; to: number } {
   return { from: from.lane, to: end.lane };
 }
 
-/**
- * Names the step that sent a message if its sender has acted since, because the arrow would otherwise seem to start at
- * the later step.
- */
-export function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
-  const since = rows.slice(from.row + 1, index);
-  if (!since.some(({ marks }) => marks.some(({ lane }) => lane === from.lane))) return "";
-  const number = rows[from.row]?.number;
-  if (number !== undefined) return `, sent at ${number}`;
-  return rows[1]?.number === 1 ? ", sent at start" : ", sent earlier";
-}
-
 // Marks on a lane, each with a sign and a text. Sending the same message to several nodes is one mark.
-
-/** The sign of each kind. All signs differ, except that a start and a restart look alike. */
-export const signs: Readonly<Record<MarkKind, string>> = {
-  ...eventSigns(),
-  arrival: "│",
-  timer: "◊",
-  send: "├",
-  force: "■",
-  write: "□",
-  commit: "●",
-  abort: "○",
-  emit: "▲",
-  printed: "≡",
-  failure: "!",
-};
-
-function eventSigns(): Record<NodeEventName, string> {
-  const signs = Object.entries(nodeEvents).map(([name, { mark }]) => [name, mark.sign]);
-  return Object.fromEntries(signs) as Record<NodeEventName, string>;
-}
 
 /** The marks of one node in one row, in order. */
 function textMarks(marks: readonly PlacedMark[], { arrows }: Layout): TextMark[] {

@@ -11,6 +11,8 @@ export interface NotedLine {
   /** False for a function's header, and for a line that a crash kept from doing anything. */
   readonly ran: boolean;
   readonly startsFunction: boolean;
+  /** True if the step comes back to this function from another one. */
+  readonly isReturn: boolean;
   /** Such as `false` or `true; sends ack to p1`. It may be empty. */
   readonly note: string;
   /** True if the node crashed at this line. */
@@ -22,22 +24,26 @@ const maxEffectsInNote = 3;
 /** Nodes that start together may each do something different on the same line. */
 const maxNotesPerLine = 3;
 
-/** The lines of a row's steps, by function. Nodes of one class start on the same lines, which appear once. */
+/** The lines of a row's steps, as they ran. Nodes of one class start on the same lines, which appear once. */
 export function describePath(trace: Trace, steps: readonly number[]): NotedLine[] {
   const lines = new Map<string, NotedLine>();
   const notesByLocation = new Map<string, Set<string>>();
 
   for (const step of steps) {
+    const visited = new Set<string>();
     for (const pathLine of trace.steps[step]?.path ?? []) {
-      const { file, line, text, effects, startsFunction = false, isCut = false } = pathLine;
-      const location = `${file}:${line}`;
+      const { file, line, text, effects, startsFunction = false, isReturn = false, isCut = false } = pathLine;
+      // A step's path has a line twice if other effects came between two of its own.
+      const location = visited.has(`${file}:${line}`) ? `${file}:${line} again` : `${file}:${line}`;
+      visited.add(location);
+
       const notes = notesByLocation.get(location) ?? new Set<string>();
       notes.add(describeLine(trace, step, pathLine));
       notesByLocation.set(location, notes);
 
       const note = [...notes].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
       const ran = pathLine.ran && (!isCut || effects !== undefined);
-      lines.set(location, { file, line, text, ran, startsFunction, note, isCut });
+      lines.set(location, { file, line, text, ran, startsFunction, isReturn, note, isCut });
     }
   }
   return [...lines.values()];

@@ -7,8 +7,8 @@ import type { Plain, Trace, TracedMessage } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
 import { describeValue } from "../analysis/changes.ts";
 import { describeMisbehavior, isProvided } from "../analysis/roles.ts";
-import { splitWords } from "../analysis/slice.ts";
 import { clip, printable, shortenNames } from "../printable.ts";
+import { describeEvidence } from "./evidence.ts";
 import { isMessage, isObject } from "./labels.ts";
 import { labelRun, readOwn } from "./run-labels.ts";
 import { lookUp } from "./templates.ts";
@@ -35,9 +35,13 @@ export function describeSetup(trace: Trace): SetupLine[] {
   ];
 }
 
-/** The inputs and the scripted nodes as sentences, for a diagram, whose heading already names the scenario. */
+/** The inputs, the scripted nodes and the violation's fields, for a diagram, whose heading names the scenario. */
 export function listRemarks(trace: Trace): string[] {
-  return [...describeInputs(trace).map((text) => `Input: ${text}.`), ...describeMisbehavior(trace)];
+  return [
+    ...describeInputs(trace).map((text) => `Input: ${text}.`),
+    ...describeMisbehavior(trace),
+    ...describeEvidence(trace),
+  ];
 }
 
 function describeScenario({ cluster: { name, params } }: Trace): string[] {
@@ -47,24 +51,18 @@ function describeScenario({ cluster: { name, params } }: Trace): string[] {
   return [clip(`${printable(name)} (${formatFields(fields, columns)})`, maxScenarioColumns)];
 }
 
-/**
- * The inputs that the label table lists. If there are many, those that share the most words with the verdict are kept.
- */
+/** The inputs that the label table lists. Of many, only the last. */
 function describeInputs(trace: Trace): string[] {
   const providedNodes = new Set(trace.nodes.filter((node) => isProvided(trace, node)));
-  const verdictWords = new Set(splitWords(trace.violation?.sentence ?? ""));
-  const relevances = new Map<string, number>();
+  const inputs = new Set<string>();
 
   for (const message of trace.messages) {
     const fields = providedNodes.has(message.from) ? listInputFields(trace, message) : [];
     if (fields.length === 0) continue;
     const { label } = labelRun(trace).message(message);
-    const text = shortenNames(`${label} has ${formatFields(fields, minValueColumns)}`);
-    relevances.set(text, splitWords(label).filter((word) => verdictWords.has(word)).length);
+    inputs.add(shortenNames(`${label} has ${formatFields(fields, minValueColumns)}`));
   }
-
-  const threshold = relevances.size > maxInputs ? Math.max(...relevances.values()) : 0;
-  return [...relevances].flatMap(([text, relevance]) => (relevance >= threshold ? text : [])).slice(-maxInputs);
+  return [...inputs].slice(-maxInputs);
 }
 
 type Field = readonly [name: string, value: Plain | undefined];

@@ -9,8 +9,17 @@ import type { Trace } from "@workbook/harness";
 import { nodeHostEnvironment, openReplayExecutor, type SandboxLevel } from "@workbook/sandbox";
 import { hashOfSteps } from "@workbook/token/internal";
 
+/** A report, its picture and its page all ask for the same run. */
+const replays = new WeakMap<Trace, Promise<Trace>>();
+
 /** Adds the paths to a run of a grade, and confines the code as that grade did. */
-export async function addPathsAsGraded(
+export function addPathsAsGraded(run: Trace, record: RequirementRecord, settings: GradeSettings): Promise<Trace> {
+  const replay = replays.get(run) ?? replayAsGraded(run, record, settings);
+  replays.set(run, replay);
+  return replay;
+}
+
+async function replayAsGraded(
   run: Trace,
   { exercise, target }: Pick<RequirementRecord, "exercise" | "target">,
   settings: GradeSettings,

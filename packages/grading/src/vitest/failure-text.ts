@@ -5,7 +5,7 @@
 
 import type { Target } from "@workbook/compiler";
 import { toText } from "@workbook/diagram";
-import { describeSetup } from "@workbook/diagram/internal";
+import { describeEvidence, describeSetup } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading-core";
 import { readLesson, shortName } from "../exercise.ts";
 import { type CauseLine, explain, failedToLoad, formatCauseLine, listCauseLines } from "../feedback.ts";
@@ -29,7 +29,13 @@ export function describeFailure(root: string, record: RequirementRecord, target:
   const causes = listCauseLines(explanation);
   const slips = causes.filter(({ kind }) => kind === "slip");
   const lines = [
-    ...(run ? [`✗ ${message}`, ...describeSetup(run).map(({ topic, text }) => `${setupLabels[topic]} ${text}`)] : []),
+    ...(run
+      ? [
+          `✗ ${message}`,
+          ...describeEvidence(run),
+          ...describeSetup(run).map(({ topic, text }) => `${setupLabels[topic]} ${text}`),
+        ]
+      : []),
     ...notes.map((note) => `Note:   ${note}`),
     ...(heading ? [heading] : []),
     ...causes.filter(({ kind }) => kind !== "slip").map((line) => addPointer(line, root, exercise)),

@@ -136,9 +136,14 @@ export interface Diagnosis {
   readonly nodes?: readonly NodeId[] | undefined;
   /**
    * Instead of `nodes`, if the bug may be elsewhere: the nodes whose behavior the message describes, which can be none.
-   * Reports cite their code. Without either list, diagrams look for nodes' names in the message.
+   * A report that has to shorten a run keeps their last events.
    */
   readonly subjects?: readonly NodeId[] | undefined;
+  /**
+   * The fields that show the problem, each as a message's type and a path: `deadLetter.history`. Every report prints
+   * them from the last such message.
+   */
+  readonly fields?: readonly string[] | undefined;
   /** The values that tell failures with this code apart. */
   readonly data?: Readonly<Record<string, string | number | boolean>> | undefined;
 }

@@ -54,7 +54,7 @@ export interface Flaw {
   readonly sentence: string;
   /** A stable name for the kind of flaw. */
   readonly code?: string | undefined;
-  /** The nodes whose behavior the message describes. Without it, diagrams look for nodes' names in the message. */
+  /** The nodes whose behavior the message describes. */
   readonly subjects?: readonly NodeId[] | undefined;
   /** The index of the global state. The counterexample is a run that reaches it. */
   readonly global: number;

@@ -107,6 +107,8 @@ const pathLineSchema = z.object({
   /** False for a line that is only a function's header. */
   ran: z.boolean(),
   startsFunction: z.boolean().optional(),
+  /** True if the step comes back to this function from another one. */
+  isReturn: z.boolean().optional(),
   /** True if the step continued here, after an `await` of an earlier step. */
   resumes: z.boolean().optional(),
   /** The values that the line's conditions had. A loop's repetitions are left out. */
@@ -143,7 +145,7 @@ export const traceStepSchema = z.object({
    * replays.
    */
   code: z.object({ place: z.string(), text: z.string() }).optional(),
-  /** The lines of the node's own code that the step ran, by function. Present in replays. */
+  /** The lines of the node's own code that the step ran, in that order. Present in replays. */
   path: z.array(pathLineSchema).optional(),
 });
 /** One step: the adversary's choice, and its consequences. */
@@ -163,6 +165,8 @@ export const violationSchema = z.object({
   nodes: z.array(nodeId).readonly().optional(),
   /** The nodes that the message is about, if the property doesn't say which are wrong. */
   subjects: z.array(nodeId).readonly().optional(),
+  /** The fields of messages that it is about, such as `deadLetter.history`. */
+  fields: z.array(z.string()).readonly().optional(),
   /** The values that go with the code. */
   data: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))

@@ -21,6 +21,7 @@ export const exerciseDescriptions: Rule = {
           ...checkPrerequisites(root, exercise),
           ...checkSteps(project, exercise),
           ...checkCitations(root, exercise),
+          ...checkQuotes(project, exercise),
         ];
       }),
       ...locateProblems(project, `exercises/${id}/hints.json`, () =>
@@ -118,6 +119,26 @@ function checkCitations(root: string, { id, citations = [], steps = [] }: Exerci
       ...(step > steps.length ? [`a citation names step ${step}, but the last step is ${steps.length}`] : []),
     ].map((message): Problem => [["citations", index], message]),
   );
+}
+
+/** A citation's quote must be in its first rule word for word, apart from case, punctuation and links. */
+function checkQuotes(project: Project, { id, citations = [] }: Exercise): Problem[] {
+  const path = `exercises/${id}/README.md`;
+  const sections = project.has(path) ? project.text(path).split(/^#+ /m) : [];
+  const toWords = (text: string) =>
+    text
+      .replace(/\]\([^)]*\)/g, "")
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.join(" ") ?? "";
+
+  return citations.flatMap(({ rules: [rule], quote }, index): Problem[] => {
+    const section = sections.find((text) => text.startsWith(`<a id="rule-${rule}">`)) ?? "";
+    if (quote === undefined || toWords(section).includes(toWords(quote))) return [];
+    return [
+      [["citations", index], `a citation quotes "${quote}", which its first rule doesn't say; copy the lesson's words`],
+    ];
+  });
 }
 
 function checkCitedHint(name: string, rules: readonly number[], hints: readonly Hint[]): string | undefined {

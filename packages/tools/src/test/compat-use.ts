@@ -23,7 +23,5 @@ function findCompatUse({ violation }: Trace): string | undefined {
     return "returns a bare message, whose grammar compat-messages.ts guesses; return a Diagnosis";
 
   const needsNodes = kind !== "unreached" && !nodes && !subjects;
-  return needsNodes
-    ? "leaves compat-nodes.ts to search its message; return a Diagnosis with nodes or subjects"
-    : undefined;
+  return needsNodes ? "names no nodes; return a Diagnosis with nodes or subjects" : undefined;
 }

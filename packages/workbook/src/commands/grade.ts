@@ -8,7 +8,7 @@ import { describeNext } from "@workbook/course/internal/next-exercise";
 import type { GradeSettings } from "@workbook/grading";
 import { Command, Option } from "commander";
 import { explainNothingGraded, gradeOnce, type OnceOptions, saveReport, writePages } from "../grade-once.ts";
-import { GradePrinter } from "../grade-printer.ts";
+import { createGradePrinter } from "../grade-printer.ts";
 import { learnerFolder } from "../installation.ts";
 import { indented, print } from "../print.ts";
 import { onFirstSignal } from "../shutdown.ts";
@@ -55,7 +55,7 @@ async function grade(names: string[], options: Options): Promise<void> {
   if (options.ui) return (await import("../vitest/ui-server.ts")).gradeInBrowser(settings);
   if (options.watch) return (await import("../watch/watch.ts")).watchAndGrade(settings, options);
 
-  const finishedGrade = await gradeOnce(settings, options, abortOnInterrupt(), new GradePrinter(settings, options));
+  const finishedGrade = await gradeOnce(settings, options, abortOnInterrupt(), createGradePrinter(settings, options));
   if (!finishedGrade) return reportInterrupted(options);
   if (!options.all) await writePages(settings, finishedGrade);
 

@@ -1,6 +1,6 @@
 /**
- * Lays out a failure for a window: its run, its verdict and its rule always, and the rest of the report as far as
- * there's room.
+ * Lays out a failure for a window: always its run, the lines of one event, its verdict and its rule, and the rest of
+ * the report as far as there's room.
  */
 import { CompactRun, type FittedRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";
@@ -16,6 +16,8 @@ export interface FailureReport {
   readonly feedback: FixFeedback;
   /** The exercise's whole grade; absent while that is still running. */
   readonly records?: readonly RequirementRecord[] | undefined;
+  /** True if the requirements and the score have been printed already. */
+  readonly hasSummaryAbove?: boolean;
   /** What the learner must see whatever else is left out, such as a type error. */
   readonly warnings?: readonly string[] | undefined;
 }
@@ -27,25 +29,22 @@ type Extra = (typeof extras)[number];
 /** The lines that one paragraph may take. The full report has the rest. */
 const maxLines = { verdict: 4, note: 3, warning: 3 };
 
-/** Below this, the screen scrolls instead. */
-const minRunLines = 5;
-
 /** A failure that can be drawn at any size. */
 export class FailureScreen {
   readonly run: CompactRun | undefined;
   private readonly report: FailureReport;
   private readonly failure: ShownFailure;
 
-  constructor(report: FailureReport) {
+  /** @param replayed the failure's run, with the lines that its events ran */
+  constructor(report: FailureReport, replayed?: CompactRun) {
     this.report = report;
     this.failure = report.feedback.failure;
     const { run } = this.failure.record;
-    this.run = run && new CompactRun(run);
+    this.run = replayed ?? (run && new CompactRun(run));
   }
 
   /** Shows as many extras as fit without shortening the run, or reducing its diagram (a lane per node) to a list. */
   draw(size: Size): string {
-    this.run?.select(undefined);
     const bare = this.drawWith(new Set(), size);
     for (let dropped = 0; bare.isWhole && dropped < extras.length; dropped++) {
       const { lines, isWhole, hasLanes } = this.drawWith(new Set(extras.slice(dropped)), size);
@@ -53,15 +52,6 @@ export class FailureScreen {
       if (isWhole && keepsLanes && lines.length <= size.rows) return lines.join("\n");
     }
     return bare.lines.join("\n");
-  }
-
-  /** Draws the run and its verdict in the room that some other lines leave. */
-  drawAbove(lines: readonly string[], { columns, rows }: Size, selectedRow?: number): string {
-    const below = [...this.drawVerdict(columns), "", ...lines];
-
-    this.run?.select(selectedRow);
-    const run = this.run?.draw(columns, Math.max(minRunLines, rows - below.length), paint);
-    return [...(run?.lines ?? []), ...below].join("\n");
   }
 
   private drawWith(shown: ReadonlySet<Extra>, { columns, rows }: Size): FittedRun {
@@ -83,9 +73,9 @@ export class FailureScreen {
 
   private drawHeading(shown: ReadonlySet<Extra>, columns: number): string[] {
     const { exercise, run } = this.failure.record;
-    const { records, warnings = [] } = this.report;
+    const { records, hasSummaryAbove, warnings = [] } = this.report;
     const { aside } = this.failure;
-    const points = records && !shown.has("score") ? `${describePoints(records)}. ` : "";
+    const points = records && (hasSummaryAbove || !shown.has("score")) ? `${describePoints(records)}. ` : "";
     const titles = [`${bold(exercise)}  ${points}`, points].map((start) => start + headingText(this.failure));
     const title = titles.find((one) => wrapLines(one, columns).length === 1) ?? titles.at(-1)!;
     const setup = run && shown.has("setup") ? describeSetup(run) : [];
@@ -104,8 +94,9 @@ export class FailureScreen {
     const { record } = this.failure;
     const loopNote = record.run?.violation?.loopFrom === undefined ? "" : " (↻)";
     const verdict = clipLines(bold(red(record.message + loopNote)), columns - 2, maxLines.verdict);
+    // Slips are in the heading, and a hint waits until the learner asks for it.
     const advice = listCauseLines(this.failure)
-      .filter(({ kind }) => kind === "rule" || kind === "guarantee")
+      .filter(({ kind }) => kind !== "slip" && kind !== "hint")
       .map(({ label, text }) => `${bold(label)} ${text}`);
 
     return [
@@ -116,8 +107,8 @@ export class FailureScreen {
   }
 
   private drawClosing(shown: ReadonlySet<Extra>, columns: number): string[] {
-    const { records, feedback } = this.report;
-    if (!records) return [];
+    const { records, feedback, hasSummaryAbove } = this.report;
+    if (!records || hasSummaryAbove) return [];
 
     const { position } = feedback;
     const score = `${bold(`${describePoints(records)}.`)} ${position?.warning ?? ""}`.trimEnd();

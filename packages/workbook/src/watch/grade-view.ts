@@ -4,9 +4,7 @@ import { findTypeErrorsInBackground } from "@workbook/course/internal/type-error
 import type { GradeSettings, RequirementRecord } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { Feedback } from "@workbook/grading/feedback";
-import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import { isOwnWork } from "@workbook/grading-core";
-import type { Trace } from "@workbook/harness";
 import { bold, dim } from "../colours.ts";
 import type { FinishedGrade, GradeListener } from "../grade-listener.ts";
 import { listFeedback, type OnceOptions } from "../grade-once.ts";
@@ -14,8 +12,8 @@ import { formatGrade } from "../grade-printer.ts";
 import { retryTexts, slownessText, summaryText } from "../grade-text.ts";
 import { root } from "../installation.ts";
 import { indented } from "../print.ts";
+import { ReplayedRuns } from "../replayed-runs.ts";
 import type { Size } from "../terminal/screen.ts";
-import { EventScreen } from "./event-screen.ts";
 import { FailureScreen } from "./failure-screen.ts";
 
 export class GradeView implements GradeListener {
@@ -36,7 +34,7 @@ export class GradeView implements GradeListener {
   private typeErrors: readonly string[] = [];
   private stderr = "";
   private failureScreen: FailureScreen | undefined;
-  private readonly eventScreens = new WeakMap<Trace, EventScreen>();
+  private readonly runs: ReplayedRuns;
   /** The texts by view and size. Drawing a long run takes a moment, and each second and each key redraws the screen. */
   private readonly drawn = new Map<string, string>();
 
@@ -44,6 +42,7 @@ export class GradeView implements GradeListener {
   constructor(settings: GradeSettings, options: OnceOptions, edited: string | undefined, onChange: () => void) {
     const exercises = Object.keys(settings.targets);
     this.settings = settings;
+    this.runs = new ReplayedRuns(settings);
     this.options = options;
     this.onChange = onChange;
     this.exercise = edited ?? exercises[0]!;
@@ -68,8 +67,7 @@ export class GradeView implements GradeListener {
     if (exercise !== this.exercise && !isFirstOfSeveral) return;
 
     this.exercise = exercise;
-    this.feedback = feedback;
-    this.update();
+    this.show(feedback);
   }
 
   slow({ exercise, cause, slips }: Parameters<GradeListener["slow"]>[0]): void {
@@ -85,8 +83,7 @@ export class GradeView implements GradeListener {
 
     this.finished = grade;
     this.exercise = shown?.exercise ?? this.exercise;
-    this.feedback = shown?.feedback;
-    this.update();
+    this.show(shown?.feedback);
     if (shown?.feedback.failure && isOwnWork(shown.target)) void this.checkTypes();
   }
 
@@ -110,24 +107,19 @@ export class GradeView implements GradeListener {
     return this.failureScreen?.run !== undefined;
   }
 
-  drawEvent(room: Size): string {
-    const events = this.openEvents();
-    return events && this.failureScreen ? events.draw(this.failureScreen, room) : this.draw(room);
+  /** A key that is pressed during the replay takes effect after it. */
+  moveSelection(distance: number): void {
+    void this.runs.replay(this.feedback).then(() => {
+      this.runs.find(this.feedback)?.moveSelection(distance);
+      this.update();
+    });
   }
 
-  /** The events of the shown run. The first call replays that run. */
-  openEvents(): EventScreen | undefined {
-    const record = this.feedback?.failure?.record;
-    if (!record?.run) return undefined;
-    if (this.eventScreens.has(record.run)) return this.eventScreens.get(record.run);
-
-    const events = new EventScreen();
-    this.eventScreens.set(record.run, events);
-    void addPathsAsGraded(record.run, record, this.settings).then((run) => {
-      events.load(run);
-      this.onChange();
-    });
-    return events;
+  /** Shows the verdict immediately, and the lines of code once the run has been replayed. */
+  private show(feedback: Feedback | undefined): void {
+    this.feedback = feedback;
+    this.update();
+    if (this.hasEvents) void this.runs.replay(feedback).then(() => this.update());
   }
 
   drawFullReport({ columns }: Size): string {
@@ -136,7 +128,7 @@ export class GradeView implements GradeListener {
 
     return this.drawOnce(`report ${columns}`, () => {
       const listTypeErrors = (exercise: string) => (exercise === this.exercise ? this.typeErrors : []);
-      const report = formatGrade(this.settings, this.options, finished, listTypeErrors);
+      const report = formatGrade(this.settings, this.options, finished, { listTypeErrors, runs: this.runs });
       return `${[report + describeAfterword(finished), this.stderr].join("\n").trim()}\n`;
     });
   }
@@ -175,7 +167,9 @@ export class GradeView implements GradeListener {
     const needsFullReport = options.all || options.verbose || (finished?.run.errors.length ?? 0) > 0;
     const isFitted = feedback?.next === "fix" && !needsFullReport;
 
-    this.failureScreen = isFitted ? new FailureScreen({ feedback, records, warnings: this.listWarnings() }) : undefined;
+    this.failureScreen = isFitted
+      ? new FailureScreen({ feedback, records, warnings: this.listWarnings() }, this.runs.find(feedback))
+      : undefined;
     this.drawn.clear();
     this.onChange();
   }

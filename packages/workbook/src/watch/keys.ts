@@ -3,7 +3,7 @@ import { yellow } from "../colours.ts";
 
 /** What fills the screen. Every page but the grade stays until the learner goes back, or saves a file. */
 export type Page =
-  | { readonly name: "grade" | "event" | "report" | "lesson" | "experiments" | "diff" | "keys" }
+  | { readonly name: "grade" | "report" | "lesson" | "experiments" | "diff" | "keys" }
   | { readonly name: "hint"; readonly level: number };
 
 /** The line above the list of keys, shown until the next key or save. `r` resets only while the prompt is shown. */
@@ -19,8 +19,6 @@ export interface WatchState {
 export type WatchEvent =
   /** `exercise` is the one on the screen. */
   | { readonly type: "key"; readonly key: string; readonly exercise: string }
-  /** An arrow key on a run. The session knows which event is selected. */
-  | { readonly type: "select event" }
   | { readonly type: "save" }
   | { readonly type: "message"; readonly text: string };
 
@@ -45,7 +43,6 @@ const pagesByKey = new Map<string, Page>([
 
 export function transition(state: WatchState, event: WatchEvent): Transition {
   if (event.type === "save") return { state: gradeState };
-  if (event.type === "select event") return { state: { page: { name: "event" } } };
   if (event.type === "message") return { state: { page: state.page, notice: { kind: "message", text: event.text } } };
   return pressKey(state, event.key, event.exercise);
 }

@@ -41,12 +41,6 @@ const keyHelp = [
   ["q", "go back, or quit"],
 ] as const;
 
-const eventKeys = [
-  ["↑↓", "other events"],
-  ["h", "hint"],
-  ["q", "back"],
-] as const;
-
 export interface DashboardContext {
   /** The URL of the course site, once it's running. */
   findSite(): string | undefined;
@@ -184,16 +178,10 @@ export class WatchSession {
       drawBody: (room) => drawOrExplain(() => drawPage(room)),
       drawFooter: (columns) => [drawStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
       selection: {
-        isOffered: () => this.view.hasEvents && ["grade", "event"].includes(this.state.page.name),
-        move: (distance) => this.selectEvent(distance),
+        isOffered: () => this.view.hasEvents && this.state.page.name === "grade",
+        move: (distance) => this.view.moveSelection(distance),
       },
     });
-  }
-
-  /** Handles an arrow key. The first press opens the view of an event's code, and later ones move the selection. */
-  private selectEvent(distance: number): void {
-    if (this.state.page.name === "event") this.view.openEvents()?.move(distance);
-    this.dispatch({ type: "select event" });
   }
 
   private openPage(page: Page): (room: Size) => string {
@@ -203,8 +191,6 @@ export class WatchSession {
     switch (page.name) {
       case "grade":
         return (room) => this.view.draw(room);
-      case "event":
-        return (room) => this.view.drawEvent(room);
       case "report":
         return (room) => this.view.drawFullReport(room);
       case "lesson": {
@@ -247,7 +233,6 @@ export class WatchSession {
   private describeKeys(columns: number): string {
     const { page } = this.state;
     const hasStrongerHint = page.name === "hint" && page.level < hintLevels && this.listHints().length > 0;
-    if (page.name === "event") return describeKeys(eventKeys, columns);
     if (page.name !== "grade")
       return describeKeys([...(hasStrongerHint ? [["h", "stronger hint"] as const] : []), ["q", "back"]], columns);
 
@@ -255,7 +240,7 @@ export class WatchSession {
     return describeKeys(
       [
         ["enter", "grade"],
-        ...(this.view.hasEvents ? [["↑↓", "code"] as const] : []),
+        ...(this.view.hasEvents ? [["↑↓", "event"] as const] : []),
         ["h", "hint", "optional"],
         ...(hasRun ? [["v", "view the run", "optional"] as const] : []),
         ["l", "lesson", "optional"],

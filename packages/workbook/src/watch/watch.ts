@@ -4,7 +4,7 @@
  */
 import type { GradeSettings } from "@workbook/grading";
 import { gradeOnce, type OnceOptions, writePages } from "../grade-once.ts";
-import { GradePrinter } from "../grade-printer.ts";
+import { createGradePrinter } from "../grade-printer.ts";
 import { print, setStatusLine } from "../print.ts";
 import { closeAndExit, waitForSignal } from "../shutdown.ts";
 import { describeAfterword } from "./grade-view.ts";
@@ -32,7 +32,7 @@ async function watchInPipe(settings: GradeSettings, options: OnceOptions, interr
   const repeatedSettings = { ...settings, isRepeated: true };
   const preview = new WatchPreview();
   const grades = new GradeScheduler(async (signal) => {
-    const grade = await gradeOnce(repeatedSettings, options, signal, new GradePrinter(settings, options), preview);
+    const grade = await gradeOnce(repeatedSettings, options, signal, createGradePrinter(settings, options), preview);
     if (!grade) return setStatusLine("");
 
     print(`${describeAfterword(grade)}\nWatching. Press Ctrl-C to stop.\n`);

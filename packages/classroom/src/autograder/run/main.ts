@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exerciseIds, findRoot, type SandboxLevel } from "@workbook/grading";
-import { versionOf } from "@workbook/grading/course";
+import { readLesson, versionOf } from "@workbook/grading/course";
 import { type CollectedSubmission, collectOne, openSource, readData, readStarter, zoneOf } from "@workbook/intake";
 import { computeGrade, roundPoints } from "../../grade/make-gradebook.ts";
 import { chooseLevel, createResult, type Job, Pool } from "../../grade/pool.ts";
@@ -46,7 +46,12 @@ try {
       ? await gradeBeforeTimeout({ key: submission.hash, task, dir }, level)
       : undefined;
   const grade = computeGrade(submission, { settings, resultOf: () => result })!;
-  adapter.write({ submission, grade, result: applyWeights(result, settings.tasks[task]?.weights) });
+  adapter.write({
+    submission,
+    grade,
+    result: applyWeights(result, settings.tasks[task]?.weights),
+    lesson: readLesson(root, task),
+  });
 
   log(...submission.problems, result?.sentence ?? "", `${grade.status}: ${roundPoints(grade.points)} of 100 points`);
   if (grade.status === "fault")

@@ -22,6 +22,8 @@ export class OpenFiles {
   private readonly bench: Workbench;
   private editor: Editor | undefined;
   private debounce: ReturnType<typeof setTimeout> | undefined;
+  /** True while the learner edits in another program, so that this editor is free to follow the run. */
+  private followsRun = false;
 
   constructor(bench: Workbench) {
     this.bench = bench;
@@ -32,6 +34,7 @@ export class OpenFiles {
   open(parent: HTMLElement, settings: Omit<EditorSettings, "onChange" | "isOnDisk">): void {
     const { bench } = this;
     const isOnDisk = bench.files.store.folder !== undefined;
+    this.followsRun = isOnDisk;
     this.editor = new Editor(parent, { ...settings, isOnDisk, onChange: (path, text) => this.write(path, text) });
 
     watch([this.allFiles, this.path], () => this.show(), { immediate: true });
@@ -66,6 +69,7 @@ export class OpenFiles {
     const changedPaths = [...after.keys()].filter((path) => after.get(path) !== before.get(path));
     const [first] = changedPaths;
     const keepsCurrentFile = this.editor?.hasFocus || changedPaths.includes(this.path.value);
+    if (first !== undefined) this.followsRun = !this.editor?.hasFocus;
     if (first !== undefined && !keepsCurrentFile) this.path.value = first;
   }
 
@@ -78,14 +82,14 @@ export class OpenFiles {
   }
 
   /**
-   * Marks the lines that an event ran. Only an event that the learner has chosen switches files, and none moves the
-   * cursor.
+   * Marks the lines that an event ran. It switches files for an event that the learner has chosen, or after a save
+   * from outside, and never moves the cursor.
    */
   showEvent(event: SelectedEvent | undefined): void {
     const location = event && locateEvent(event);
     const isKnown = this.allFiles.value.some(({ path }) => path === location?.path);
     const isTyping = this.editor?.hasFocus;
-    if (location && isKnown && event.isChosen && !isTyping) {
+    if (location && isKnown && (event.isChosen || this.followsRun) && !isTyping) {
       this.path.value = location.path;
       this.show();
     }
@@ -99,12 +103,11 @@ export class OpenFiles {
     this.editor?.close();
   }
 
-  /** Marks the last grade's failures or, if the files have changed since, the compile error. */
+  /** Marks the failure that is shown or, if the files have changed since, the compile error. */
   private readonly marks = computed(() => {
     const { compileError, isOutdated, results } = this.bench;
     if (isOutdated.value) return createMarks([compileError.value]);
-    const failures = [...results.byId.values()].filter(({ record }) => record.status !== "passed");
-    return createMarks(failures.map(({ record }) => record.message));
+    return createMarks([results.failure.value?.record.message ?? ""]);
   });
 
   /** The number of the step that the reader has open; 0 in an experiment. */

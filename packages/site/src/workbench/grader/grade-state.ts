@@ -322,6 +322,9 @@ export class GradeState {
 
 function toGraded(result: RequirementResult): Graded {
   const { record, rules = [], hints = [record.hint], plainness = 0 } = result;
-  const { events, guarantee, laterStep, suspects, verdictKey } = result;
-  return { ...record, diagnosis: { rules, hints, events, guarantee, laterStep, suspects, plainness, verdictKey } };
+  const { events, quotes, guarantee, laterStep, suspects, verdictKey } = result;
+  return {
+    ...record,
+    diagnosis: { rules, hints, events, quotes, guarantee, laterStep, suspects, plainness, verdictKey },
+  };
 }

@@ -17,7 +17,11 @@ const aside = computed(() => {
   const { next, failure: own } = feedback.value ?? {};
   return next === "fix" && own?.record.id === failure.record.id ? own.aside : undefined;
 });
-const causes = computed(() => (explanation.value ? listCauseLines(explanation.value) : []));
+/** A hint waits behind its button, and a `todo` has broken no rule. */
+const causes = computed(() => {
+  const omittedKinds = failure.record.status === "not-started" ? ["hint", "rule"] : ["hint"];
+  return explanation.value ? listCauseLines(explanation.value).filter(({ kind }) => !omittedKinds.includes(kind)) : [];
+});
 </script>
 
 <template>
@@ -26,13 +30,12 @@ const causes = computed(() => (explanation.value ? listCauseLines(explanation.va
     <p v-if="failure.record.status === 'not-started'">{{ todoAdvice }}</p>
     <p v-if="!failure.record.trace" class="aside requirement">The requirement: <MessageText :text="failure.record.title" /></p>
     <template v-for="(line, index) in causes" :key="index">
-      <p v-if="line.kind === 'slip'" class="slip">
-        <strong>{{ line.label }}</strong> <LinkedMessage :message="line.text" @go="$emit('go', $event)" />
-      </p>
-      <p v-else-if="line.kind === 'rule' && failure.record.status !== 'not-started'" class="rule">
+      <p v-if="line.kind === 'rule'" class="rule">
         <a :href="`#rule-${line.number}`">{{ line.label }}</a> <MessageText :text="line.text" />
       </p>
-      <p v-else-if="line.kind === 'guarantee'" class="guarantee">{{ line.label }} <MessageText :text="line.text" /></p>
+      <p v-else :class="line.kind">
+        <strong>{{ line.label }}</strong> <LinkedMessage :message="line.text" @go="$emit('go', $event)" />
+      </p>
     </template>
     <template v-if="!experiment">
       <p v-if="!isGrading && brokenSteps.length > 0" class="aside">You're at step {{ reached }}. {{ feedback?.position?.warning }}</p>
