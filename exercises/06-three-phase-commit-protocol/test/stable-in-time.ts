@@ -35,7 +35,7 @@ const durability: Monitor<Durability> = {
     const action = describeUnloggedAction(event, need);
     if (action) {
       const sentence = `${node} ${action}, so a crash would make it forget`;
-      return { ...state, hasty: { code: "not-forced", sentence, subjects: [node] } };
+      return { ...state, hasty: { code: "not-forced", sentence, subjects: [node], data: { isPrecaution: true } } };
     }
 
     const next = nextState(event, need);

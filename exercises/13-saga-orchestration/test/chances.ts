@@ -1,5 +1,13 @@
 /** The orchestrator sends each command `maxAttempts` times before it gives up on the saga, and never more. */
-import { type Always, always, type Goal, type Monitor, type Observed, sometimes } from "@workbook/harness";
+import {
+  type Always,
+  always,
+  type Diagnosis,
+  type Goal,
+  type Monitor,
+  type Observed,
+  sometimes,
+} from "@workbook/harness";
 import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Ask, Command, DeadLetter, StatusReport } from "#given/messages.ts";
 import { maxAttempts } from "#given/retry.ts";
@@ -9,7 +17,7 @@ interface AttemptCounts {
   readonly sent: PersistentRecord<number>;
   /** The same since its last restart. */
   readonly lately: PersistentRecord<number>;
-  readonly wrong?: string;
+  readonly wrong?: Diagnosis;
 }
 
 const attemptCounts: Monitor<AttemptCounts> = {
@@ -43,20 +51,20 @@ export function messageOf(event: Observed): Command | DeadLetter | undefined {
 
 /** The message for a command that was given up before its last attempt. */
 function describeEarlyGiveUp({ sent }: AttemptCounts, { saga, history }: DeadLetter): Pick<AttemptCounts, "wrong"> {
-  for (const { command, outcome } of history) {
+  for (const [index, { command, outcome }] of history.entries()) {
     const count = fieldOf(sent, `${command} for ${saga}`) ?? 0;
-    if (outcome === "unanswered" && count < maxAttempts)
-      return { wrong: `the orchestrator gave up on ${saga} after ${count} of ${maxAttempts} attempts at ${command}` };
+    if (outcome !== "unanswered" || count >= maxAttempts) continue;
+
+    // Only the last entry is the one that the orchestrator gave up on. An earlier one may just be recorded wrongly.
+    const code = index === history.length - 1 ? "gave-up-early" : "unanswered-too-early";
+    const sentence = `the dead letter for ${saga} calls ${command} unanswered after ${count} of ${maxAttempts} attempts`;
+    return { wrong: { code, sentence, subjects: ["orchestrator"], fields: ["deadLetter.history"] } };
   }
   return {};
 }
 
 /** The orchestrator makes every attempt at an unanswered command before it gives up on a saga. */
-export const everyChance: Always = always(
-  "every attempt is made",
-  attemptCounts,
-  ({ wrong }) => wrong && { code: "gave-up-early", sentence: wrong, subjects: ["orchestrator"] },
-);
+export const everyChance: Always = always("every attempt is made", attemptCounts, ({ wrong }) => wrong);
 
 /** No command is sent more than `maxAttempts` times. After a restart the orchestrator may count from one again. */
 export const capped: Always = always("a cap on attempts", attemptCounts, ({ lately }) => {

@@ -84,7 +84,8 @@ function isNoOpCompensation(facts: readonly string[], command: CommandName, outc
 
 /** A dead letter's history agrees with the services' logs, and leaves none of their entries out. */
 export const truthfulHistory: Always = always("truthful history", sagaRecords, (all) => {
-  return Object.values(all).find(({ wrong }) => wrong)?.wrong;
+  const wrong = Object.values(all).find((saga) => saga.wrong)?.wrong;
+  return wrong && { ...wrong, fields: ["deadLetter.history"] };
 });
 
 /**
@@ -155,7 +156,8 @@ export const overIsOver: Always = always("a saga that is given up is over", sent
 
 /** A dead letter has one entry for each command, in the order in which the commands were sent. */
 export const wholeHistory: Always = always("whole history", sentCommands, (all) => {
-  return Object.values(all).find(({ wrong }) => wrong)?.wrong;
+  const wrong = Object.values(all).find((saga) => saga.wrong)?.wrong;
+  return wrong && { ...wrong, fields: ["deadLetter.history"] };
 });
 
 /** The orchestrator gives up only on poisoned sagas. */

@@ -128,9 +128,9 @@ requirement(
         statuses: ["running", "compensating", "compensated"],
       },
       { fate: "ship refused", inquiries: 1, faults: crashes(1), statuses: ["running", "compensating", "compensated"] },
-      { fate: "reserve poisoned", inquiries: 2, faults: crashes(1), statuses: ["running", "dead"] },
       // The orchestrator may compensate a step that took effect but was never answered.
       { fate: "well", inquiries: 1, faults: { ...none, ...early(maxAttempts) }, statuses: ["running", "completed"] },
+      { fate: "reserve poisoned", inquiries: 2, faults: crashes(1), statuses: ["running", "dead"] },
     ] as const) {
       const result = await explore(orders({ fates: [fate], inquiries }), {
         network: "multiset",
