@@ -3,6 +3,7 @@
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
+  announcesOwnDecision,
   asksEveryNode,
   commitNeedsEveryYes,
   commitPoint,
@@ -30,7 +31,7 @@ import { awaitedAcksAreSent, endAfterEveryAck, endOfEveryCommit } from "./end-of
 export function commitProperties(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");
   return {
-    always: [agreement, finality, ...(unanimous ? [] : [nobodyCommits])],
+    always: [agreement, finality, ...(unanimous ? [] : [nobodyCommits]), announcesOwnDecision(["coordinator"])],
     sometimes: [everybody(sometimes, "abort"), ...(unanimous ? [everybody(sometimes, "commit")] : [])],
   };
 }

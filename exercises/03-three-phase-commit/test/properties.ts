@@ -3,6 +3,7 @@
 import { always, type Monitor, type NodeId, sometimes } from "@workbook/harness";
 import {
   agreement,
+  announcesOwnDecision,
   decidesWithoutTimeout,
   fallsSilent,
   finality,
@@ -26,7 +27,7 @@ export const synchronous = { network: "multiset", crashCuts: "handlers" } as con
 export function outcomes(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");
   return {
-    always: [agreement, finality, ...(unanimous ? [] : [nobodyCommits])],
+    always: [agreement, finality, ...(unanimous ? [] : [nobodyCommits]), announcesOwnDecision()],
     sometimes: [somebody(sometimes, "abort"), ...(unanimous ? [somebody(sometimes, "commit")] : [])],
   };
 }
@@ -60,5 +61,10 @@ export const onePreCommitEach = always("one pre-commit each", preCommits, ({ twi
 
 /** Checked in every run without a crash: no decision waits for a timer, and no message follows the third round. */
 export function withoutFailure(votes: readonly unknown[]) {
-  return [decidesWithoutTimeout, fallsSilent(), messagesAtMost(messagesOfThreeRounds * votes.length)];
+  return [
+    announcesOwnDecision(),
+    decidesWithoutTimeout,
+    fallsSilent(),
+    messagesAtMost(messagesOfThreeRounds * votes.length),
+  ];
 }

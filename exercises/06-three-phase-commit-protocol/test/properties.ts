@@ -3,6 +3,7 @@
 import { eventually, type Monitor, type NodeId, sometimes } from "@workbook/harness";
 import {
   agreement,
+  announcesOwnDecision,
   answersOnceDecided,
   asksEveryNode,
   commitNeedsEveryYes,
@@ -35,7 +36,7 @@ export const bound = { states: 5_000_000 };
 export function commitProperties(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");
   return {
-    always: [agreement, finality, stableInTime, ...(unanimous ? [] : [nobodyCommits])],
+    always: [agreement, finality, stableInTime, ...(unanimous ? [] : [nobodyCommits]), announcesOwnDecision()],
     sometimes: [everybody(sometimes, "abort"), ...(unanimous ? [everybody(sometimes, "commit")] : [])],
   };
 }

@@ -12,7 +12,7 @@
  */
 import { type ExamineOptions, type RequirementTools, requirement } from "@workbook/grading";
 import { type Always, always, type Decision, eventually, type NodeId, none } from "@workbook/harness";
-import { agreement, everybody } from "@workbook/properties";
+import { agreement, everybody, everybodyDecides } from "@workbook/properties";
 import { uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis, quorumCommit, side } from "#given/cluster.ts";
@@ -94,20 +94,35 @@ requirement(
   },
 );
 
+/**
+ * Searches tiny clusters with up to three crashes. If a node logs something wrong while it recovers, the bug shows only
+ * when it crashes again and reads that record.
+ */
+async function checkCrashLoops(explore: RequirementTools["explore"]): Promise<void> {
+  const single = { votes: ["yes" as const], commit: 1, abort: 1 };
+  const besideAnUncertainOne = { ...besideAReadyOne, others: ["uncertain"] } as const;
+  const ownCrashes = { ...crashLoop, crashes: { p1: 3 }, restarts: { p1: 3 } };
+  const searches = [
+    { cluster: quorumCommit(single), quorums: single, faults: crashLoop },
+    { cluster: side(besideAReadyOne), quorums: besideAReadyOne, faults: ownCrashes },
+    { cluster: side(besideAnUncertainOne), quorums: besideAnUncertainOne, faults: ownCrashes },
+  ];
+
+  for (const { cluster, quorums, faults } of searches) {
+    const safety = [agreement, quorumIsReady(quorums), waitsBeforeItAborts];
+    // A "forgetless" network may deliver each message any number of times, or never.
+    expect(await explore(cluster, { network: "forgetless", faults, always: safety })).toHold();
+  }
+
+  const recovery = { faults: { ...crashLoop, timeouts: 0 }, eventually: [everybodyDecides(eventually)] };
+  expect(await explore(quorumCommit(single), recovery)).toHold();
+}
+
 requirement(
   "under fuzzing, all nodes of a large cluster reach the same decision",
   { id: "sample", points: 5, concept: "network partition", mutant: "gives-up", hint: "ask-again" },
   async ({ explore, fuzz }) => {
-    // Before fuzzing, search two tiny clusters exhaustively with up to three crashes (`crashLoop`). If a node logs
-    // something wrong while it recovers, the bug shows only when it crashes again and reads that record.
-    const single = { votes: ["yes" as const], commit: 1, abort: 1 };
-    const noDecisionWithoutQuorum = quorumIsReady(single);
-    const safety = [agreement, noDecisionWithoutQuorum, waitsBeforeItAborts];
-    const coordinatorAndOneParticipant = quorumCommit(single);
-    const participantWithPreAbortedPeer = side(besideAReadyOne);
-    // A "forgetless" network may deliver each message any number of times, or never.
-    for (const cluster of [coordinatorAndOneParticipant, participantWithPreAbortedPeer])
-      expect(await explore(cluster, { network: "forgetless", faults: crashLoop, always: safety })).toHold();
+    await checkCrashLoops(explore);
 
     // Random runs of larger clusters catch bugs such as counting p10's reply for p1 too. Crashes, partitions, losses
     // and duplicates happen for `faultsMs`, and then the nodes have `healingMs` to decide.

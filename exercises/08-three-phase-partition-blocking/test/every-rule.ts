@@ -2,6 +2,7 @@
 import { type Always, always, eventually, type Monitor, type NodeId, none } from "@workbook/harness";
 import {
   agreement,
+  announcesOwnDecision,
   answersOnceDecided,
   asksEveryNode,
   commitNeedsEveryYes,
@@ -111,7 +112,7 @@ export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultles
   // If the quorums are larger than necessary, faults can leave some participants pre-committed and the rest
   // pre-aborted, with too few for either quorum. Then even correct code never decides.
   const canEnd = isFaultless || quorums.commit + quorums.abort === votes.length + 1;
-  const participantRules = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names)];
+  const participantRules = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names), announcesOwnDecision()];
   const answers = answersOnceDecided("stateRequest", ["stateReply", "doCommit", "abort"]);
   return {
     always: [

@@ -174,13 +174,27 @@ export function onlyThePoisonedDie(dealt: Deal): Always {
   });
 }
 
+/** For each saga that has had a command, whether the operator has its letter. A ledger may know nothing of it. */
+const handOvers: Monitor<Readonly<Record<string, boolean>>> = {
+  name: "hand-overs",
+  watches: ["send", "emit"],
+  initial: () => ({}),
+  observe: (all, event) => {
+    if (event.kind === "emit" && event.node === "operator")
+      return { ...all, [(event.observation as unknown as DeadLetter).saga]: true };
+
+    const saga = messageOf(event)?.saga;
+    return saga === undefined || Object.hasOwn(all, saga) ? all : { ...all, [saga]: false };
+  },
+};
+
 /** The operator has a dead letter for every poisoned saga that has begun. */
 export function everyPoisonedSagaIsLeft(dealt: Deal): Goal {
-  const unreported = (all: SagaRecords) =>
-    Object.keys(all).find((saga) => !all[saga]!.letter && isPoisonedFate(fateOf(dealt, saga)));
+  const unreported = (all: Readonly<Record<string, boolean>>) =>
+    Object.keys(all).find((saga) => !all[saga] && isPoisonedFate(fateOf(dealt, saga)));
   return eventually(
     "a dead letter of every poisoned saga",
-    sagaRecords,
+    handOvers,
     (all) => unreported(all) === undefined,
     (all) => ({
       code: "dead-letter-missing",

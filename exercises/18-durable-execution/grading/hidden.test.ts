@@ -69,20 +69,30 @@ requirement(
   },
 );
 
+/** A limit needn't appear in the code as a number. */
+const minStarts = 25;
+/** Each restart replays the whole log, so exceeding a higher count would take minutes. */
+const maxCount = 1_000;
+
 requirement(
-  "an order resumes after fifty restarts in a row, half with a charge in flight and half while stuck",
+  "an order resumes after many restarts in a row, half with a charge in flight and half while stuck",
   { id: "crash-loop", points: 5, concept: "failure recovery", mutant: "gives-up-when-often-stuck", hint: "stuck" },
   async (tools) => {
-    // Catches an execution that gives up after some number of attempts. The worker starts 25 times with each release.
+    // Catches an execution that gives up after some number of attempts. With each release, the worker starts more
+    // often than any count in your code.
+    const counts = (await tools.retryCounts?.()) ?? [];
+    const starts = Math.max(minStarts, ...counts.filter((count) => count <= maxCount).map((count) => count + 3));
+
     // Under "first", it crashes before its charge is answered. "new-price" charges a different amount, so the order is
     // stuck. Once "first" is back, `settle` lets the run continue without faults.
-    const params = { releases: ["first", "new-price", "first"], items: [], starts: 25 } as const;
+    const params = { releases: ["first", "new-price", "first"], items: [], starts } as const;
     const crashAndRestart = [
       { do: "crash", node: "worker1" },
       { do: "restart", node: "worker1" },
     ] as const;
     const restarts = Array.from({ length: 2 * params.starts }, () => crashAndRestart).flat();
-    await tools.play(shop(params), [...restarts, { do: "settle" }], { always: propertiesOf(params).always });
+    const { always, eventually } = propertiesOf(params);
+    await tools.play(shop(params), [...restarts, { do: "settle" }], { always, eventually });
   },
 );
 

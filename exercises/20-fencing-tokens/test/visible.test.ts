@@ -133,6 +133,10 @@ requirement(
     await search(tools, pair, safety, { crashes: { leases: 2 }, restarts: { leases: 2 } });
     await probe(tools, { crash: { leases: 0.4 }, outage: uniform(0, 1_000) });
     await sample(tools, shortJobs, [tokensGrow], { seeds: 20, faults: { crash: { leases: 0.2 } } });
+
+    // The holder dies too, so a lease that the service recovers from its log can only end by expiring.
+    const faults = { crash: { leases: 0.5, w1: 0.5 }, staysDown: ["w1"], outage: uniform(0, 200) };
+    await sample(tools, { ...pair, lastAtMs: 500 }, [tokensGrow], { seeds: 40, faults, survivors: ["w2"] });
   },
 );
 

@@ -50,6 +50,7 @@ const searches: Record<string, Setup & { readonly under: readonly (keyof typeof 
   "a shard whose clock is set back": { story: "race", fast: ["bob"], setBack: ["x"], under: ["x restarts"] },
   "a second payment": { story: "race-with-a-deposit", fast: ["ann"], under: ["no fault"] },
   "a second audit": { story: "race-with-a-second-audit", setBack: ["bob"], under: ["no fault"] },
+  "an audit at a pushed timestamp": { story: "race-after-a-push", fast: ["ann"], under: ["no fault"] },
   "two payers": { story: "two-deposits", fast: ["ann"], under: ["y restarts"] },
   "a third shard": { story: "transfer-during-a-wide-audit", fast: ["ann"], under: ["no fault"] },
   "Ann pays and phones Bob, whose audit must see the payment": {

@@ -64,8 +64,9 @@ function cycleThroughKinds(index: number): Job {
   return jobs[index % jobs.length] ?? deposit;
 }
 
+/** These jobs last longer than a move may take, so a late cutover meets one too. */
 function listReadsAndDeposits(key: string): Job[] {
-  return listJobs(40, (index) => ({ ...(index % 2 === 0 ? deposit : read), key, delayMs: 20 }));
+  return listJobs(100, (index) => ({ ...(index % 2 === 0 ? deposit : read), key, delayMs: 20 }));
 }
 
 function listWritesAndReadBack(createWrite: (index: number) => Job): Job[] {

@@ -2,6 +2,7 @@
 import { countHiddenPoints, readTracks, shortName, type TimedExercise } from "@workbook/grading/course";
 import { findPosition } from "@workbook/grading/feedback";
 import { readVersion } from "./graded-files.ts";
+import { pickNext } from "./pick-next.ts";
 import {
   type ExerciseProgress,
   findShownFailure,
@@ -44,6 +45,8 @@ export interface ExerciseStatus {
   readonly changed: boolean;
   /** True if only some requirements were graded on the version of the code that was graded last. */
   readonly partial: boolean;
+  /** When a change to the code was last graded, in milliseconds since 1970. */
+  readonly workedAt?: number | undefined;
 }
 
 /** The exercises below one heading of the overview: a track, or a part. */
@@ -77,25 +80,18 @@ export function readCourseStatus(root: string, progress: Progress = readProgress
   return { exercises, tracks, next: findNext(tracks) };
 }
 
-/**
- * Finds the exercise to do next, in track order: the first one in progress, or else the first untouched one.
- *
- * @param leavingIds the exercises that the learner is moving on from. If there are any, the result is the first
- * unsolved exercise after them, or else the first one that was skipped.
- */
+/** @param leavingIds the exercises that the learner is moving on from */
 export function findNext(
   tracks: readonly ExerciseGroup[],
   leavingIds: readonly string[] = [],
 ): ExerciseStatus | undefined {
-  const orderedExercises = tracks.flatMap(({ exercises }) => exercises);
-  const isCandidate = ({ id, state }: ExerciseStatus) =>
-    !leavingIds.includes(id) && (state === "untouched" || state === "begun");
-  // An exercise in several tracks counts where it first appears, so that no track is skipped.
-  const orderedIds = orderedExercises.map(({ id }) => id);
-  const position = Math.max(-1, ...leavingIds.map((id) => orderedIds.indexOf(id)));
-  const candidates =
-    position === -1 ? orderedExercises.filter(({ state }) => state === "begun") : orderedExercises.slice(position);
-  return candidates.find(isCandidate) ?? orderedExercises.find(isCandidate);
+  const findWork = ({ state, workedAt }: ExerciseStatus) =>
+    state === "untouched" ? undefined : { passed: state !== "begun", workedAt };
+  return pickNext(
+    tracks.map(({ exercises }) => exercises),
+    findWork,
+    leavingIds,
+  );
 }
 
 function computeStatus(root: string, exercise: TimedExercise, progress: ExerciseProgress): ExerciseStatus {
@@ -125,6 +121,7 @@ function computeStatus(root: string, exercise: TimedExercise, progress: Exercise
     notShown,
     step: findPosition({ steps }, verdicts, progress.reached)?.step,
     failure: failure && { requirement: failure.id, message: failure.message, trace: failure.trace },
+    workedAt: progress.workedAt,
     hints,
     shown,
     again: isPassed && progress.again === true,

@@ -51,6 +51,8 @@ const exerciseSchema = z.looseObject({
   requirements: z.record(z.string(), requirementSchema),
   /** The version of the code that was graded last. Only the verdicts on this version count. */
   version: z.string().optional(),
+  /** When that version was first graded, in milliseconds since 1970. */
+  workedAt: z.number().optional(),
   /** True if `requirements` has a verdict for every requirement of the exercise. */
   whole: z.boolean(),
   /** True once all requirements have passed. It is never reset, so that the learner can break the code on purpose. */
@@ -131,6 +133,7 @@ export function recordGrade(
     const after = {
       ...before,
       version,
+      ...(version !== before.version && { workedAt: Date.now() }),
       whole: whole || before.whole,
       ...(whole ? { again: undefined, ...extendHistory(lesson, exerciseRecords, history) } : history),
       requirements: whole ? verdicts : { ...before.requirements, ...verdicts },

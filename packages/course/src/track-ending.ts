@@ -43,7 +43,9 @@ export function findTrackEnding(
 ): TrackEnding | undefined {
   const isSolved = (candidate: string) => candidate === id || wasSolved(candidate);
   const ownTracks = tracks.filter(({ exercises }) => exercises.some((exercise) => exercise.id === id));
-  const track = ownTracks.findLast((candidate) => !findRequiredExercise(candidate, isSolved));
+  // A track that only borrows the exercise isn't announced from its middle: the learner is on another one.
+  const endingTracks = ownTracks.filter(({ exercises }, index) => index === 0 || exercises.at(-1)?.id === id);
+  const track = endingTracks.findLast((candidate) => !findRequiredExercise(candidate, isSolved));
   if (!track) return undefined;
 
   const solved = track.exercises.filter((exercise) => isSolved(exercise.id));

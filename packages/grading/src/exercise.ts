@@ -55,6 +55,8 @@ export const exerciseSchema = z.strictObject({
        * if this edition of the course includes none of them.
        */
       follows: z.array(z.string()).min(1).optional(),
+      /** Its position in each further track that lists it. */
+      alsoIn: z.record(z.string().min(1), z.number()).optional(),
     })
     .optional(),
   /** Marks an exercise that its track can skip, and says what it adds: "leader election and crash recovery". */

@@ -24,6 +24,7 @@ export const guarantees: Readonly<Record<string, string>> = {
   "a decision by every process": "Every node eventually decides.",
   "a decision by every process that is up": "Every node that is up eventually decides.",
   "non-blocking": "A node that is up can always reach a decision, without waiting for a failure to be repaired.",
+  "announces its own decision": "A node that has decided never announces the other outcome.",
   "one story": "The coordinator never announces two different decisions.",
   "an ack of every decision": "Every decision that is sent is eventually acknowledged.",
   "a first No stands": "If a participant's first vote is No, the transaction doesn't commit.",

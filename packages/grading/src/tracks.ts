@@ -20,7 +20,7 @@ export interface Track {
 }
 
 /** The order of the course's own tracks. */
-const trackNames = ["Core", "Microservices", "Databases", "Theory"];
+const trackNames = ["Core", "Microservices", "Databases", "Theory", "Backend"];
 
 const defaultTrack = { name: "More exercises", position: 0 };
 
@@ -30,12 +30,17 @@ const defaultTrack = { name: "More exercises", position: 0 };
  */
 export function readTracks(root: string, ids: readonly string[] = exerciseIds(root)): Track[] {
   const allExercises = ids.map((id) => readTimedExercise(root, id));
-  const names = new Set([...trackNames, ...allExercises.map((exercise) => trackOf(exercise).name)]);
+  const names = new Set([...trackNames, ...allExercises.flatMap((exercise) => listTrackNames(exercise, allExercises))]);
   return [...names].flatMap((name) => {
+    const positionOf = (exercise: Exercise) => exercise.track?.alsoIn?.[name] ?? trackOf(exercise).position;
     const exercises = allExercises
       .filter((exercise) => listTrackNames(exercise, allExercises).includes(name))
-      .sort((a, b) => trackOf(a).position - trackOf(b).position);
-    if (exercises.length === 0) return [];
+      .sort((a, b) => positionOf(a) - positionOf(b));
+
+    // An edition may have only one exercise of a track, which another track lists anyway.
+    const isRedundant = exercises.length === 1 && exercises[0]?.track?.alsoIn?.[name] !== undefined;
+    if (exercises.length === 0 || isRedundant) return [];
+
     const summary = summarizeTrack(name, exercises);
     const minutes = exercises.reduce((sum, exercise) => sum + exercise.totalMinutes, 0);
     return { name, summary, exercises, hours: Math.max(1, Math.round(minutes / 60)) };
@@ -48,7 +53,8 @@ function trackOf({ track = defaultTrack }: Exercise) {
 
 function listTrackNames(exercise: Exercise, allExercises: readonly Exercise[]): string[] {
   const predecessors = allExercises.filter(({ id }) => exercise.track?.follows?.includes(id));
-  return (predecessors.length > 0 ? predecessors : [exercise]).map((member) => trackOf(member).name);
+  const names = (predecessors.length > 0 ? predecessors : [exercise]).map((member) => trackOf(member).name);
+  return [...names, ...Object.keys(exercise.track?.alsoIn ?? {})];
 }
 
 /** Lists the topics of the exercises, each once. */

@@ -19,6 +19,7 @@
 
 // For authors of exercises.
 
+export { announcesOwnDecision } from "./announcements.ts";
 export {
   agreement,
   everybody,

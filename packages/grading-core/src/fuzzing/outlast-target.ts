@@ -137,6 +137,9 @@ function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullabl
   if (fault.kind === "scatter")
     return [`this run loses ${lost} from ${fault.from} to ${fault.to}, but never two of a kind in a row`];
 
+  // The clock stands still during a fault in which no timer runs, so its length is no clue.
+  if (Math.round(faultMs) === 0) return [];
+
   const events = [`${describeOutage(fault)} for ${formatDuration(Math.round(faultMs))}`];
   if (oldMessages > 0) events.push(oldMessages === 1 ? "an old message arrives" : "old messages arrive");
 
@@ -146,5 +149,6 @@ function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullabl
 
 function describeOutage(fault: LongFault): string {
   if ("node" in fault) return `${fault.node} is ${fault.kind === "crash" ? "down" : "paused"}`;
+  if (fault.isolates) return `${fault.isolates.node} restarts, and is cut off`;
   return `nothing gets from ${fault.from} to ${fault.to}`;
 }

@@ -188,8 +188,10 @@ export interface RequirementTools {
   play(
     cluster: Cluster,
     script: readonly NodeCommand[],
-    options?: Pick<StatedProperties, "always" | "properties">,
+    options?: Pick<StatedProperties, "always" | "eventually" | "properties">,
   ): Promise<SearchResult>;
+  /** The numbers in the graded code that may limit its attempts. Absent where no code is loaded. @internal */
+  retryCounts?(): Promise<readonly number[]>;
 }
 
 /** A requirement's body runs searches, and asserts on their results with `expect(…).toHold()`. */

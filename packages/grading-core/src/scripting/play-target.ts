@@ -12,7 +12,7 @@ import {
   type StepResult,
   stepsAfterStarts,
 } from "@workbook/harness";
-import { checkInvariant, type PropertyFailure, toRuleViolation } from "@workbook/harness/internal";
+import { checkInvariant, endsWithout, type PropertyFailure, toRuleViolation } from "@workbook/harness/internal";
 import * as z from "zod";
 import { runSearch, type SearchContext } from "../searches/run-search.ts";
 import type { PlayOptions } from "../searches/search-options.ts";
@@ -56,7 +56,7 @@ function playAsSearch(
   context: SearchContext,
   cluster: Cluster,
   commands: readonly NodeCommand[],
-  { always = [] }: PlayOptions,
+  { always = [], eventually = [] }: PlayOptions,
 ): Promise<SearchResult> {
   const about = `a script of ${commands.length} ${commands.length === 1 ? "command" : "commands"}`;
   const setting = `${describeCluster(cluster)}; ${about}`;
@@ -71,9 +71,14 @@ function playAsSearch(
     ifSkipped: { outcome: "held", ...noFindings, coverage },
     search: async ([executor]) => {
       const recorder = new RecordingExecutor(executor!);
-      const onStep = (run: Run) => checkStep(run, always, recorder);
+      const readMonitor = createMonitorReader(cluster);
+      const onStep = (run: Run) => checkStep(run, always, recorder, readMonitor);
       const scriptRun = new ScriptRun({ cluster, network: "multiset", executor: recorder, onStep });
-      const failure = await runCommands(scriptRun, commands);
+      const findMissedGoal = () => {
+        const goal = eventually.find(({ monitor, reached }) => !reached(readMonitor(monitor, scriptRun.run)));
+        return goal && recorder.todo === undefined ? endsWithout(goal.name) : undefined;
+      };
+      const failure = (await runCommands(scriptRun, commands)) ?? findMissedGoal();
 
       const { run, choices } = scriptRun;
       const todos = recorder.todo === undefined ? [] : [recorder.todo];
@@ -122,18 +127,36 @@ async function runCommands(
  * @throws TodoReached when the last step has reached a `todo`
  * @throws PropertyViolated when it has broken a rule or an invariant
  */
-function checkStep(run: Run, always: readonly Always[], { failure, todo }: RecordingExecutor): void {
+function checkStep(
+  run: Run,
+  always: readonly Always[],
+  { failure, todo }: RecordingExecutor,
+  readMonitor: MonitorReader,
+): void {
   if (todo !== undefined) throw new TodoReached();
   if (failure) throw new PropertyViolated(toRuleViolation(failure));
 
-  const nodes = run.trace().nodes.slice();
   for (const invariant of always) {
-    const { monitor } = invariant;
-    const events = run.observed.filter(({ kind }) => monitor.watches.includes(kind));
-    const monitorState = events.reduce((state, event) => monitor.observe(state, event), monitor.initial(nodes));
-    const violation = checkInvariant(invariant, monitorState);
+    const violation = checkInvariant(invariant, readMonitor(invariant.monitor, run));
     if (violation) throw new PropertyViolated(violation);
   }
+}
+
+type MonitorReader = (monitor: Always["monitor"], run: Run) => unknown;
+
+/** Returns a monitor's state in a growing run. It observes each event once, because a script can be long. */
+function createMonitorReader(cluster: Cluster): MonitorReader {
+  const known = new Map<Always["monitor"], { readonly state: unknown; readonly count: number; readonly run: Run }>();
+
+  return (monitor, run) => {
+    const last = known.get(monitor);
+    const before = last?.run === run ? last : { state: monitor.initial(Object.keys(cluster.nodes)), count: 0 };
+    const events = run.observed.slice(before.count).filter(({ kind }) => monitor.watches.includes(kind));
+
+    const state = events.reduce((current, event) => monitor.observe(current, event), before.state);
+    known.set(monitor, { state, count: run.observed.length, run });
+    return state;
+  };
 }
 
 /** Wraps an executor to record what a trace lacks: the failure, the `todo` and the number of executions. */

@@ -1,6 +1,6 @@
 /** The search options that a requirement sets. The grader adds the others, such as the executor. */
 import type { ExploreOptions, SurveyOptions } from "@workbook/explorer";
-import type { Always, Cluster, NodeId } from "@workbook/harness";
+import type { Always, Cluster, Goal, NodeId } from "@workbook/harness";
 import type { Rng, SimulateOptions, SimulationConfig } from "@workbook/simulator";
 
 type GraderOptions = "executor" | "onProgress" | "onFailedAudit" | "pause" | "signal";
@@ -74,4 +74,6 @@ export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventu
 export interface PlayOptions {
   /** Invariants to check after each step. */
   readonly always?: readonly Always[];
+  /** Goals that must hold when the script ends. */
+  readonly eventually?: readonly Goal[];
 }

@@ -14,6 +14,8 @@ export interface Losses extends Link {
   readonly kind: "burst" | "scatter";
   /** The number of messages that the run sends before the first lost one. */
   readonly message: number;
+  /** For a burst that cuts a node off: that node, and all of its links that may lose messages. */
+  readonly isolates?: { readonly node: NodeId; readonly links: readonly Link[] };
 }
 
 /** A node crashes or pauses after one of its steps. */

@@ -4,7 +4,8 @@
  *
  * 1. A run without faults, the *baseline*, shows which kinds of messages and steps the cluster has.
  * 2. For each kind, a short run starts a fault there: a link loses messages, or a node crashes or pauses. Losses are
- *    also tried after each crash. A fault lasts some *rounds*, in each of which every timer fires (`planned-run.ts`).
+ *    also tried after each crash, on one link and on all links of the restarted node. A fault lasts some *rounds*,
+ *    in each of which every timer fires (`planned-run.ts`).
  * 3. A short run in which a node is still retrying when the fault ends is a *stall*. Each stall is *stretched*: run
  *    again with enough rounds to exceed each *count*, a number in the graded code that may be a retry limit.
  */
@@ -204,6 +205,22 @@ class Search {
     const sends = listDistinct(run.sends.filter((send) => send.followsCrash && isAffected(send)));
     for (const fault of this.listBursts(sends)) yield createPlan({ crash, fault });
     yield* this.planScatteredLosses(sends, crash);
+    if (!isDeath && sends[0]) yield* this.planIsolation(crash, sends[0].fault.message);
+  }
+
+  /** Cuts a restarted node off. With only one link down, it may get its answer from another node, and never wait. */
+  private *planIsolation(crash: Outage, message: number): Generator<FaultPlan> {
+    const { node } = crash;
+    const peers = Object.keys(this.cluster.nodes).filter((id) => id !== node);
+    const allLinks = peers.flatMap((peer) => [
+      { from: node, to: peer },
+      { from: peer, to: node },
+    ]);
+    const links = allLinks.filter((link) => this.spec.allows({ ...link, kind: "burst", message }));
+
+    const [first] = links;
+    if (first && links.length > 2)
+      yield createPlan({ crash, fault: { ...first, kind: "burst", message, isolates: { node, links } } });
   }
 
   private *planScatteredLosses(sends: PlannedRun["sends"], crash?: Outage): Generator<FaultPlan> {

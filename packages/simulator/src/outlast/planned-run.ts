@@ -123,7 +123,9 @@ export class PlannedRun extends SimulatedRun {
       return super.onSend(message);
     }
 
-    const isOnLink = number >= fault.message && message.from.id === fault.from && message.to.id === fault.to;
+    const links = fault.isolates?.links ?? [fault];
+    const isOnLink =
+      number >= fault.message && links.some(({ from, to }) => message.from.id === from && message.to.id === to);
     if (isOnLink && fault.kind === "scatter") return this.scatter(message);
     if (isOnLink && this.phase === "before") this.beginFault();
 

@@ -2,6 +2,7 @@
  * The learner's progress, from the grades stored in this browser and from the dashboard (the local program that
  * `npm start` runs), if it serves the site.
  */
+import { pickNext, type Work } from "@workbook/course/internal/pick-next";
 import { isSolved } from "@workbook/grading/internal/work-state";
 import { type DefaultTheme, useData, useRoute, withBase } from "vitepress";
 import { type ComputedRef, computed, defineComponent, h, onMounted, shallowRef, watch } from "vue";
@@ -12,11 +13,10 @@ import { findDashboard, progressEvent, readStored, watchStorage } from "../workb
 /**
  * Progress in an exercise, counting visible requirements only. The dashboard's `/progress.json` has the same fields.
  */
-interface Progress {
+interface Progress extends Work {
   readonly id: string;
   readonly points: number;
   readonly outOf: number;
-  readonly passed: boolean;
   /** True if the files differ from the graded ones. */
   readonly changed?: boolean;
 }
@@ -32,13 +32,17 @@ interface ExerciseLink {
 }
 
 /** All exercises in track order, taken from the sidebar. One that is in several tracks appears in each. */
-export function listExercises({ sidebar }: DefaultTheme.Config): readonly ExerciseLink[] {
-  return (sidebar as { "/": DefaultTheme.SidebarItem[] })["/"]
-    .flatMap(({ items = [] }) => items)
-    .flatMap(({ text = "", link = "" }) => {
+export function listExercises(theme: DefaultTheme.Config): readonly ExerciseLink[] {
+  return listTracks(theme).flat();
+}
+
+function listTracks({ sidebar }: DefaultTheme.Config): ExerciseLink[][] {
+  return (sidebar as { "/": DefaultTheme.SidebarItem[] })["/"].map(({ items = [] }) =>
+    items.flatMap(({ text = "", link = "" }) => {
       const [, id] = /^\/exercises\/(.+)\/$/.exec(link) ?? [];
       return id === undefined ? [] : { id, text, link };
-    });
+    }),
+  );
 }
 
 /**
@@ -72,13 +76,10 @@ export function trackProgress(): void {
   });
 }
 
-/** The exercise to do next, as on the dashboard: the first one in progress, or else the first untouched one. */
-export function useNextExercise(): ComputedRef<ExerciseLink | undefined> {
-  const exercises = listExercises(useData<DefaultTheme.Config>().theme.value);
-  return computed(() => {
-    const unsolved = exercises.filter(({ id }) => !progressById.value.get(id)?.passed);
-    return unsolved.find(({ id }) => progressById.value.has(id)) ?? unsolved[0];
-  });
+/** The exercise to do next, as on the dashboard. */
+export function useNextExercise(leavingIds: readonly string[] = []): ComputedRef<ExerciseLink | undefined> {
+  const tracks = listTracks(useData<DefaultTheme.Config>().theme.value);
+  return computed(() => pickNext(tracks, ({ id }) => progressById.value.get(id), leavingIds));
 }
 
 /** The link to the next exercise. */
@@ -142,14 +143,14 @@ export function formatBriefProgress({ points, outOf, passed, changed }: Progress
 /** The last grade from the exercise's workbench. */
 function readStoredProgress(id: string): Progress | undefined {
   const grade = (readStored(`${id}:grade`) ?? {}) as Partial<StoredGrade>;
-  const { requirements = [], judged: results = [], ended, files, isStarter } = grade;
+  const { requirements = [], judged: results = [], ended, files, isStarter, workedAt } = grade;
   const records = results.map(([, { record }]) => record);
   if (!ended || records.every(({ status }) => status === "not-started")) return undefined;
 
   const passed = isSolved({ records, isComplete: ended });
   const draft = readStored(id) as { readonly files?: unknown } | undefined;
   const changed = serializeFiles(draft?.files) !== serializeFiles(isStarter ? undefined : files);
-  return { id, points: sumPoints(records), outOf: sumPoints(requirements), passed, changed };
+  return { id, points: sumPoints(records), outOf: sumPoints(requirements), passed, changed, workedAt };
 }
 
 function serializeFiles(files: unknown): string {

@@ -120,12 +120,13 @@ export class LocalRoutes {
 
 function listProgress(root: string) {
   const startedExercises = readCourseStatus(root).exercises.filter(({ state }) => state !== "untouched");
-  return startedExercises.map(({ id, points, outOf, state, changed }) => ({
+  return startedExercises.map(({ id, points, outOf, state, changed, workedAt }) => ({
     id,
     points,
     outOf,
     passed: state === "solved" || state === "seen",
     changed,
+    workedAt,
   }));
 }
 

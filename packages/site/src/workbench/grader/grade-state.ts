@@ -25,6 +25,7 @@ import { type Schedule, toSchedule } from "../runs/schedules.ts";
 
 /** A grade in the browser's storage. Earlier versions of the site also stored stopped grades, which haven't `ended`. */
 export interface StoredGrade {
+  readonly workedAt?: number;
   /** A fingerprint of everything that the grade depends on, apart from the learner's files. */
   readonly task: string;
   readonly files: unknown;
@@ -313,6 +314,7 @@ export class GradeState {
       requirements: this.requirements.value,
       judged: [...this.byId].map(([id, { run: _run, ...result }]) => [id, result]),
       ended: true,
+      workedAt: Date.now(),
       schedules: this.schedules,
       ...this.history.value,
     };

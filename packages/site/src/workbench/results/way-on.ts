@@ -1,9 +1,8 @@
 /** Where a learner can go after solving an exercise. */
 import { findTrackEnding } from "@workbook/course/internal/track-ending";
-import { type DefaultTheme, useData, withBase } from "vitepress";
+import { withBase } from "vitepress";
 import { computed } from "vue";
-import { findNextUnsolved } from "../../theme/next-exercise.ts";
-import { listExercises, progressById } from "../../theme/progress.ts";
+import { progressById, useNextExercise } from "../../theme/progress.ts";
 import type { WorkbenchExercise } from "../messages.ts";
 
 interface Way {
@@ -19,12 +18,12 @@ interface Way {
  * recommend.
  */
 export function useWaysOn({ id, tracks = [] }: WorkbenchExercise) {
-  const exercises = listExercises(useData<DefaultTheme.Config>().theme.value);
+  const nextExercise = useNextExercise([id]);
   const trackMates = tracks.flatMap((track) => (track.exercises.some((mate) => mate.id === id) ? track.exercises : []));
   const ending = computed(() => findTrackEnding(tracks, id, (other) => progressById.value.get(other)?.passed === true));
 
   const ways = computed((): Way[] => {
-    const next = findNextUnsolved(exercises, id, progressById.value);
+    const next = nextExercise.value;
     const toNext = (prefix: string): Way[] =>
       next ? [{ text: next.text.replace(/^\d+/, prefix), brief: "Next exercise", href: withBase(next.link) }] : [];
     if (!ending.value) return next ? toNext("Next:") : [{ text: "Back to the course", href: withBase("/course.html") }];
