@@ -102,10 +102,11 @@ function endAsFated(goal: string, dealt: Deal, names: (all: Sagas) => readonly s
 /** Names the command that a saga still needs, or the one that it should not have had. */
 function diagnoseOpenSaga(saga: string, fate: Fate, { done, standing }: SagaProgress): Diagnosis {
   const due = standingAtEnd(fate);
+  const objection = fate.endsWith("poisoned") ? ", although a later step may still be in effect" : " unnecessarily";
   if (standing < done && standing < due)
     return {
       code: "needless-compensation",
-      sentence: `the orchestrator compensated ${sagaSteps[standing]!.action} for ${saga} unnecessarily`,
+      sentence: `the orchestrator compensated ${sagaSteps[standing]!.action} for ${saga}${objection}`,
       nodes: ["orchestrator"],
     };
   if (done < Math.max(due, doneAtEnd(fate)))

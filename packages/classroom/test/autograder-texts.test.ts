@@ -87,3 +87,23 @@ test("PrairieLearn says only once why a submission wasn't graded", () => {
   const text = JSON.stringify(prairieLearnFile(refused, settings, 0));
   expect(text.match(/essay\.pdf/g)).toHaveLength(1);
 });
+
+test.each([
+  ["public", true],
+  ["hidden", false],
+] as const)(
+  "before the deadline, a %s failure has its rule and hint in GitHub's comment: %s",
+  (visibility, isShown) => {
+    const lesson = {
+      steps: [{ title: "Once", requirements: { r0: 1 } }],
+      rules: { "rule-1": "Ship once." },
+      hints: [{ name: "once", rules: [1], levels: ["What does the shop remember?"] }],
+    };
+    const graded = failing("shipped twice");
+    const searches = [{ setting: "", seen: 1, elapsedMs: 0 }] as never;
+    const records = graded.result!.records.map((failed) => ({ ...failed, hint: "once", searches, visibility }));
+
+    const comment = commentOn({ ...graded, lesson, result: { ...graded.result!, records } });
+    expect(comment.includes("**Rule 1.** Ship once.\n\n**Hint:** What does the shop remember?")).toBe(isShown);
+  },
+);

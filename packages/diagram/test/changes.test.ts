@@ -115,8 +115,8 @@ describe("a step's changes", () => {
     const trace = await runOnce({}, (state) => Object.assign(state, { first: "a".repeat(30), second: "b".repeat(30) }));
     expect(toText(trace, { atMost: 4 })).toMatch(/first: none → a+\n.*second: none → b+$/);
     expect(toText(trace, { atMost: 2 })).toMatchInlineSnapshot(`
-      "start  client: sends buy item=book  cents=0 to server
-          1  server: gets buy item=book  cents=0 from client │ …"
+      "start client ├ sends buy item=book  cents=0 to server
+          1 server │ gets buy item=book  cents=0 from client; first: none → aaaaaaaaa…"
     `);
   });
 });
@@ -132,7 +132,7 @@ it("a long run keeps the changes that remove or overwrite data", () => {
     }),
   }));
 
-  const text = toText(runOfStates(steps, {}), { atMost: 20, width: 46 });
+  const text = toText(runOfStates(steps, {}), { atMost: 20, width: 56 });
   expect(text).toContain(`finished: −${name}`);
   expect(text).toContain(`owner: ${name} → another`);
   expect(text.split("\n").length).toBeLessThanOrEqual(20);

@@ -15,12 +15,12 @@ const numbersOf = ({ rows }: RunOnBoard, flag: keyof RowOnBoard) =>
   rows.filter((row) => row[flag]).map(({ number }) => number);
 
 describe("a run that gets stuck", () => {
-  it("has red on the stuck node's last event, and the verdict on the last event", async () => {
-    const trace = await countingRun();
+  it("marks the stuck node and none of its events, and has the verdict on the last event", async () => {
+    const trace = await countingRun({ nodes: ["counter"] });
     const steps = trace.steps.map((step) => ({ ...step, code: { place: `${step.node}.ts:1`, text: "" } }));
     const run = narrateRun({ ...trace, steps });
     expect(run.lanes.map(({ fault }) => fault)).toEqual(["stuck", undefined]);
-    expect(numbersOf(run, "isAtFault")).toEqual([29]);
+    expect(numbersOf(run, "isAtFault")).toEqual([]);
     expect(run.told.at(-1)).toMatchObject({
       broken: ["counter never stops"],
     });

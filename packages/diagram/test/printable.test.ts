@@ -109,7 +109,7 @@ describe("the widths of a diagram in text", () => {
 
     it("becomes a list if the lanes would be too close together", async () => {
       const text = toText(await runs.manyNodes(9));
-      expect(text).toContain("    1  p1: gets prepare from coordinator");
+      expect(text).toContain("    1 p1          □ gets prepare from coordinator");
       expect(text).not.toContain("►");
     });
 

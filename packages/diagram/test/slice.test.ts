@@ -1,6 +1,7 @@
 /** Which steps of a long failing run are printed and marked. */
 import type { Choice, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
+import { CompactRun } from "../src/compact/fit.ts";
 import { runOnBoard, toHtml, toSvg, toText } from "../src/index.ts";
 import { lessonRuns } from "./support/lesson-runs.ts";
 import { hostile } from "./support/runs.ts";
@@ -62,7 +63,7 @@ class QueueRun {
       nodes: ["worker", "queue"],
       messages,
       steps,
-      violation: { property: "every job runs", sentence, step: steps.length - 1 },
+      violation: { property: "every job runs", sentence, data: { job: "job-7" }, step: steps.length - 1 },
     };
   }
 }
@@ -72,39 +73,40 @@ const buried = new QueueRun().poll(10).loseJob().poll(20).trace();
 describe("a run that doesn't fit", () => {
   it("shows the cause and the fault, and folds the polling", () => {
     expect(toText(buried, { atMost: 12 })).toMatchInlineSnapshot(`
-      "• marks faults and the rule's events. Not shown: 57 of 64 events.
-          1  worker: timer tick; sends poll to queue
-          2  queue: gets poll from worker
-          ⋮  18 events of polling and retries
-         21  worker: timer tick; sends trim upTo=9 to queue
-         22  queue: gets trim upTo=9 from worker; emits deleted
-        •23  worker: crashes
-         24  worker: restarts
-          ⋮  39 events of polling and retries
-        ✗64  queue: gets poll from worker"
+      "      worker           queue
+          1 ◊                │ worker: timer tick
+          2 ├───── poll ────►│
+         21 ◊                │ worker: timer tick
+         22 ├─ trim upTo=9 ─►▲ queue: emits deleted
+        •23 ╳                │ worker: crashes
+         24 ┬                │ worker: restarts
+        ✗64 ├───── poll ────►│
+            Not shown: 57 of 64 events."
     `);
   });
 
   it("shows every fault that has room, and counts the others", () => {
     const few = toText(new QueueRun().poll(3, true).loseJob().poll(20).trace(), { atMost: 12 });
-    expect(few.match(/the network drops poll/g)).toHaveLength(3);
+    expect(few.match(/the network drops/g)).toHaveLength(3);
     const many = toText(new QueueRun().poll(40, true).loseJob().poll(20).trace(), { atMost: 12 });
     const counted = Number(/with (\d+) drops/.exec(many)?.[1]);
     expect(counted + (many.match(/the network drops/g)?.length ?? 0)).toBe(40);
     expect(many).toContain("emits deleted");
-    expect(many).toContain("worker: crashes");
+    expect(many).toMatch(/worker.* crashes/);
   });
 
   it("announces the turn of a loop", () => {
     const run = new QueueRun().loseJob().poll(1).trace();
     const looping = { ...run, violation: { ...run.violation!, loopFrom: 4 } };
-    for (const atMost of [8, 45])
-      expect(toText(looping, { atMost })).toMatch(/restarts.*\n +↻ +events 5 to 6 can repeat forever:\n +•?5 /);
+    expect(toText(looping, { atMost: 8 })).toMatch(/restarts\n +5 ↻.*\n +✗6 ↻.*\n +↻ events 5 to 6 can repeat forever/);
+    expect(toText(looping, { atMost: 45 })).toMatch(/restarts.*\n +↻ +events 5 to 6 can repeat forever:\n +•?5 /);
   });
 
   it("keeps the turn of a loop, although it repeats the polling before it", () => {
     const looping = { ...buried, violation: { ...buried.violation!, loopFrom: 62 } };
-    expect(toText(looping, { atMost: 12 })).toMatch(/can repeat forever:\n +63 .* sends poll to queue\n +✗64 /);
+    expect(toText(looping, { atMost: 12 })).toMatch(
+      / 63 ↻.*\n +✗64 ↻.* poll .*\n +↻ events 63 to 64 can repeat forever/,
+    );
   });
 
   it("never drops a part of a message", () => {
@@ -113,7 +115,7 @@ describe("a run that doesn't fit", () => {
       (name) => ({ kind: "emit", observation: { type: name, ...votes } }) as const,
     );
     const run = new QueueRun().step({ kind: "restart", node: "queue" }, "queue", effects).poll(30).trace();
-    const text = toText(run, { atMost: 12, width: 60 }).replace(/\s+/g, " ");
+    const text = toText(run, { atMost: 12, width: 60 }).replace(/[\s│]+/g, " ");
     for (const name of ["a1", "a2", "a3"]) expect(text).toContain(`${name} rm1=prepared rm2=aborted rm3=prepared`);
   });
 
@@ -139,7 +141,7 @@ it("the terminal, the picture and the board mark only the faults and the rule's 
   expect(toHtml(cited)).toContain("events: 21, 23, 64<");
 });
 
-it("a fold keeps the last change to the key that the verdict names, however many others follow", () => {
+it("a fold keeps the last change to the key that the violation's data names, however many others follow", () => {
   const run = new QueueRun().loseJob();
   for (let job = 10; job < 50; job++)
     run.ask({ type: "trim", upTo: job }).arrive({ type: "deleted", job: `job-${job}` });
@@ -152,4 +154,21 @@ it("the end of a very long run keeps the numbers of its events", () => {
 
   expect(text).toContain("Not shown: 5057 of 5064 events.");
   expect(text.match(/✗\d+/g)).toEqual(["✗5064"]);
+});
+
+it("what is shown doesn't depend on the verdict's words", () => {
+  const reworded = { ...buried, violation: { ...buried.violation!, sentence: "worker, queue, 9 and poll" } };
+  expect(toText(reworded, { atMost: 6 })).toBe(toText(buried, { atMost: 6 }));
+});
+
+it("a field that the violation names is printed, even if its event is left out", () => {
+  const named = { ...buried, violation: { ...buried.violation!, fields: ["trim.upTo"] } };
+  for (const text of [toText(named), toSvg(named), new CompactRun(named).draw(80, 3).lines.join()])
+    expect(text).toContain("The last trim has upTo: 9.");
+});
+
+it("a handler that fails has its whole message printed", () => {
+  const run = new QueueRun().ask({ type: "trim", upTo: 9 }).arrive().trace();
+  const steps = run.steps.map((step, index) => (index === 1 ? { ...step, failure: "it threw" } : step));
+  expect(toText({ ...run, steps })).toContain("queue was handling {type: trim, upTo: 9}.");
 });

@@ -72,7 +72,13 @@ describe("a picture", () => {
   it("draws the tables of only some nodes of a large cluster, including the one at fault", () => {
     const nodes = Array.from({ length: 30 }, (_, index) => `s${index}`);
     const steps = nodes.map((node) => ({ node, fields: "Shard { rows: { x: 1 } }" }));
-    const violation = { property: "progress", sentence: "s29 never ends", step: 29, kind: "stuck" } as const;
+    const violation = {
+      property: "progress",
+      nodes: ["s29"],
+      sentence: "s29 never ends",
+      step: 29,
+      kind: "stuck",
+    } as const;
     const captions = textsOf({ ...runOfStates(steps, { Shard: [rows] }), nodes, violation }, "caption");
     expect([captions.length, captions.at(-1)]).toEqual([12, "s29: rows"]);
   });
@@ -84,6 +90,7 @@ describe("the picture of a livelock", () => {
     sentence: "a never stores y",
     step: 3,
     kind: "stuck",
+    nodes: ["a"],
     loopFrom: 2,
   } as const;
   const trace = { ...serve(["put", "x", "x: 2"], ["put", "y", "x: 2"]), violation };
@@ -95,7 +102,7 @@ describe("the picture of a livelock", () => {
   it("marks the stuck node as stuck, and not the one that takes the last step", () => {
     expect(select(trace, "stuck")).toHaveLength(1);
     expect(textsOf(trace, "faulty")).toEqual(["a", "a", "a: rows"]);
-    expect(select(trace, "violated").map(({ attributes }) => attributes["data-row"])).toEqual(["2"]);
+    expect(select(trace, "violated").map(({ attributes }) => attributes["data-row"])).toEqual([]);
   });
 
   it("marks one turn of the loop", () => {

@@ -58,3 +58,21 @@ it("a simulated run ends once sleeps have piled up", async () => {
   expect({ status, unchecked }).toEqual({ status: "passed", unchecked: [{ code: "runs-skipped", skipped: 2 }] });
   expect(searches[0]?.seen).toBeLessThan(2_100);
 });
+
+const echo = defineCluster("echo", () => ({
+  nodes: {
+    client(ctx: Context) {
+      const send = () => ctx.send("client", { type: "log", items: Array.from({ length: 1_050 }, () => 0) });
+      return { onStart: send, onLog: send };
+    },
+  },
+  inFlightCap: 2,
+}));
+
+it("long lists in messages use up the budget sooner", async () => {
+  const { status, searches } = await createGrader(echo)(async ({ simulate }) => {
+    expectResult(await simulate(echo({}), { seeds: 2, faults: calm, latency: constant(1) })).toHold();
+  });
+  expect(status).toBe("passed");
+  expect(searches[0]?.seen).toBeLessThan(2_000);
+});

@@ -6,6 +6,7 @@
 import { bundleSubmission, replayRun } from "@workbook/compiler";
 import { pongerThat, toy, toySubmission } from "@workbook/compiler/internal/test/fixtures/toy-course";
 import { narrateRun } from "@workbook/diagram";
+import { CompactRun } from "@workbook/diagram/compact";
 import { CodeFrames } from "@workbook/diagram/internal";
 import type { Choice, Trace } from "@workbook/harness";
 import { endIdleChildren, nodeHostEnvironment } from "@workbook/sandbox";
@@ -90,13 +91,33 @@ it("a path continues after an await, through a call in another file, to the line
   expect(run.steps.at(-1)?.code).toEqual({ place: "wait.ts:2", text: "await ctx.sleep(5);" });
 });
 
+const helper = { "tell.ts": `export function tell(ctx, to) {\nctx.send(to, { type: "pong" });\nreturn 1;\n}` };
+
+it.each([
+  ["after a call", "tell(this.ctx, from);\nthis.ctx.log.force(1);", ["4", "2 sends pong to pinger", "3", "5 forces 1"]],
+  ["around a call", "this.ctx.log.force(tell(this.ctx, from));", ["4", "2 sends pong to pinger", "3", "4 forces 1"]],
+])("an effect %s is listed after that call's effects", async (_, body, notes) => {
+  const { run } = await play({ ...helper, "ponger.ts": pongerThat(body, `import { tell } from "./tell.ts";`) });
+  expect(listNotes(run)).toEqual(notes);
+});
+
+it("a fitted run keeps the line with the effect, and counts the lines that it leaves out", async () => {
+  const { run } = await play(handler(pong, ...Array.from({ length: 20 }, (_, index) => `this.x = ${index};`)));
+  const { lines } = new CompactRun(run).draw(100, 12);
+
+  const shownCount = lines.filter((line) => /^ +\d+ ▌/.test(line)).length;
+  expect(lines.length).toBeLessThanOrEqual(12);
+  expect(lines.join("\n")).toContain(pong);
+  expect(lines.at(-1)).toContain(`and ${21 - shownCount} more`);
+});
+
 it("a crash ends the path at the first effect that didn't happen", async () => {
   const crash = { afterEffects: 1, survivors: 0 };
   const { run } = await play(handler(pong, "this.ctx.log.force(1);", "this.x = 1;"), [{ ...ping, crash }]);
 
   expect(new CodeFrames(run).draw(1, 60).join("\n")).toMatchInlineSnapshot(`
     "In event 1, ponger ran the lines with ▌.
-       3   constructor(readonly ctx: Context) {} asy…  ponger.ts
+       3     constructor(readonly ctx: Context) {} a…  ponger.ts
        4 ▌ this.ctx.send(from, { type: "pong" });
                                         ↑ sends pong to pinger
        5   this.ctx.log.force(1);       ← ╳ crashes before this"

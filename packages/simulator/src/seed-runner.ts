@@ -31,6 +31,8 @@ export interface SeedResult {
   readonly sightings: number;
   readonly todo: string | undefined;
   readonly events: number;
+  /** Its share of the budget: its events, plus a surcharge for large messages. */
+  readonly cost: number;
   readonly executions: number;
   readonly virtualMs: number;
   readonly digest: string;
@@ -192,6 +194,7 @@ function summarizeRun(seed: number, ending: RunEnding, run: SimulatedRun, checke
     failedAtEnd,
     wasFoundLate: lateViolation !== undefined,
     events,
+    cost: events + run.surcharge,
     violation: lateViolation ?? checker.violation,
     reachedGoals: checker.reached,
     sightings: checker.sightings,

@@ -93,6 +93,7 @@ class SeedBatch {
   private nextIndex = 0;
   private finishedCount = 0;
   private events = 0;
+  private cost = 0;
   private eventsSinceYield = 0;
   private firstFailedIndex = Infinity;
 
@@ -121,7 +122,7 @@ class SeedBatch {
   private countAffordable(): number {
     let eventsLeft = this.options.eventBudget ?? Infinity;
     let count = 0;
-    for (; count < this.seeds.length && eventsLeft > 0; count++) eventsLeft -= this.results[count]?.events ?? 0;
+    for (; count < this.seeds.length && eventsLeft > 0; count++) eventsLeft -= this.results[count]?.cost ?? 0;
     return count;
   }
 
@@ -150,7 +151,7 @@ class SeedBatch {
 
   private get hasSeedsToRun(): boolean {
     const { eventBudget = Infinity, signal } = this.options;
-    const isStopped = this.events >= eventBudget || signal?.aborted;
+    const isStopped = this.cost >= eventBudget || signal?.aborted;
     return this.nextIndex < Math.min(this.seeds.length, this.firstFailedIndex) && !isStopped;
   }
 
@@ -164,6 +165,7 @@ class SeedBatch {
       this.results[index] = sample;
       if (sample.violation) this.firstFailedIndex = Math.min(this.firstFailedIndex, index);
       this.events += sample.events;
+      this.cost += sample.cost;
       this.finishedCount++;
 
       this.options.onProgress?.({ runs: this.finishedCount, of: this.seeds.length, events: this.events });

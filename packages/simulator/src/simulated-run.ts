@@ -52,6 +52,8 @@ const overtimeStage = 250;
 
 /** A run with a budget ends once a node has this many sleeps running, because each makes its events slower. */
 const maxRunningSleeps = 1_000;
+/** Copying a message's lists takes time. Beyond their usual length, each `perEvent` items cost as much as an event. */
+const listItems = { usual: 50, perEvent: 5 };
 
 /** One run of one seed. */
 export class SimulatedRun implements Driver {
@@ -69,6 +71,8 @@ export class SimulatedRun implements Driver {
   waitsForGoals = false;
   /** Ends the run without a verdict. Unlike a lower bound, it leaves the overtime as it is. */
   eventBudget = Infinity;
+  /** What large messages have taken from the budget, in events. */
+  surcharge = 0;
   private overtimeEvents = 0;
   private overtimeEventLimit: number | undefined;
   /** Events so far: starts, deliveries, timers, retransmissions, recoveries and heals. */
@@ -202,6 +206,11 @@ export class SimulatedRun implements Driver {
   }
 
   private transmit(message: MessageInFlight, latencyMs: number): void {
+    for (const field of Object.values(message.envelope.body ?? {})) {
+      const excess = Array.isArray(field) ? field.length - listItems.usual : 0;
+      if (excess > 0) this.surcharge += Math.floor(excess / listItems.perEvent);
+    }
+
     const { links } = this.cluster;
     const delayMs = links ? links.enqueue(message, this.awakeMs + latencyMs) - this.awakeMs : latencyMs;
     this.schedule("message", message, delayMs);
@@ -222,7 +231,7 @@ export class SimulatedRun implements Driver {
   protected get stopReason(): RunEnding | undefined {
     if (this.checker.violation) return "broken";
     if (this.cluster.todo !== undefined) return "todo";
-    return this.events >= Math.min(this.config.bound.events, this.eventBudget) ? "events" : undefined;
+    return this.events >= Math.min(this.config.bound.events, this.eventBudget - this.surcharge) ? "events" : undefined;
   }
 
   /** Stops injecting faults, heals the partition and recovers all nodes. */

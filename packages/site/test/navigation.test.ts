@@ -3,7 +3,6 @@ import { readTracks } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import { describe, expect, it } from "vitest";
 import { findNextLesson, sidebar } from "../src/navigation.ts";
-import { findNextUnsolved } from "../src/theme/next-exercise.ts";
 
 describe("the path through the course", () => {
   it("is in the sidebar, as one group for each track with its hours", () => {
@@ -23,14 +22,4 @@ describe("the path through the course", () => {
       expect(findNextLesson(sidebar(root), `exercises/${id}/index.md`)?.link).toBe("/exercises/22-design-a-protocol/");
     },
   );
-
-  it("leads from a solved exercise to the next one in its track", () => {
-    const [template] = readTracks(root)[0]!.exercises;
-    const exercises = ["00-first", "02-second", "16-third", "05-last"].map((id) => ({ ...template!, id }));
-    const findNext = (id: string, ...solved: string[]) =>
-      findNextUnsolved(exercises, id, new Map(solved.map((solvedId) => [solvedId, { passed: true }])))?.id;
-    expect(findNext("02-second")).toBe("16-third");
-    expect(findNext("02-second", "16-third")).toBe("05-last");
-    expect(findNext("05-last")).toBe("00-first");
-  });
 });

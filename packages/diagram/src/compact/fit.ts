@@ -22,7 +22,7 @@ import { listPhrases, type Phrase, Weight } from "./phrases.ts";
 
 export interface FittedRun {
   readonly lines: readonly string[];
-  /** True if it has every event with every effect and change. Only timers may be missing. */
+  /** True if it has every event with every effect and change, and all the code. Only timers may be missing. */
   readonly isWhole: boolean;
   /** True if no event is left out, although some may be shortened. */
   readonly hasEveryEvent: boolean;
@@ -33,6 +33,8 @@ export interface FittedRun {
 /** The events that got lines. */
 type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
 
+/** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
+const markedLines = 2;
 /** Lanes are easier to read than a list, unless their notes make them this much taller. */
 const maxLanesGrowth = 1.35;
 const maxLinesPerEvent = 12;
@@ -47,7 +49,7 @@ export class CompactRun {
   /** The same, with the selected row in front. */
   private ranked: readonly RankedRow[];
   private selectedRow: number | undefined;
-  private readonly loopFrom: number;
+  private readonly loop: ReturnType<typeof describeLoop>;
   /** The columns for a mark and a number. */
   private readonly numberColumns: number;
   /** The width of the left margin: `numberColumns`, plus the columns for a loop's `↻` and for the time. */
@@ -68,12 +70,12 @@ export class CompactRun {
     };
     this.byImportance = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
     this.ranked = this.byImportance;
-    this.loopFrom = describeLoop(trace, this.layout)?.fromRow ?? Infinity;
+    this.loop = describeLoop(trace, this.layout);
     this.changes = listRowChanges(trace, this.layout);
 
     const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
     this.numberColumns = Math.max("start".length, `✗${rows.at(-1)?.number ?? ""}`.length);
-    this.gutter = this.numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+    this.gutter = this.numberColumns + 1 + (this.loop ? 2 : 0) + timeColumns;
 
     this.evidence = describeEvidence(trace);
     this.frames = trace.steps.some(({ path }) => path) ? new CodeFrames(trace) : undefined;
@@ -109,7 +111,8 @@ export class CompactRun {
     const printed = this.call ? drawPrinted(this.call, { width, paint }) : [];
     const details = this.drawDetails(width, this.measureCodeRoom(height - printed.length), paint);
     const run = this.drawEvents(width, height - printed.length - details.length, paint);
-    return { ...run, lines: [...printed, ...run.lines, ...details] };
+    const isWhole = run.isWhole && details.length === this.drawDetails(width, Infinity).length;
+    return { ...run, isWhole, lines: [...printed, ...run.lines, ...details] };
   }
 
   /** The fields that the violation names, and the lines that the selected event ran. */
@@ -129,7 +132,8 @@ export class CompactRun {
   }
 
   drawEvents(width: number, height: number, paint?: Painter): FittedRun {
-    const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
+    const remark = [this.loop && `↻ ${this.loop.text}`, describeWaits(this.layout)].filter(Boolean).join("; ");
+    const waits = remark === "" ? [] : [this.drawRemark(width, remark, "wait")];
     const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
 
     const hiddenNote = describeHiddenRows(
@@ -194,6 +198,7 @@ export class CompactRun {
     };
 
     for (const row of fitsWhole ? this.ranked : this.pickMarkedRows(spareLines)) grant(row, 1);
+    if (!fitsWhole) extend(markedLines, Weight.record);
     for (const row of this.ranked) if (!events.has(row) && !row.isIdle) grant(row, 1);
     for (const weight of [Weight.send, Weight.detail, Weight.timer])
       for (let maxLines = 2; maxLines <= maxLinesPerEvent; maxLines++) extend(maxLines, weight);
@@ -230,7 +235,8 @@ export class CompactRun {
     firstLine.write(0, label.padStart(this.numberColumns), violation?.row === row ? "violation" : "muted");
     firstLine.write(this.gutter - 1 - displayWidth(time), time, "muted");
     if (row === this.selectedRow) firstLine.write(this.numberColumns, "▶", "timer");
-    if (row >= this.loopFrom) for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
+    if (this.loop && row >= this.loop.fromRow)
+      for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
     return lines;
   }
 

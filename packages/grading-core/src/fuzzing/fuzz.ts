@@ -210,8 +210,10 @@ async function runRegularTrials(context: SearchContext, options: FuzzOptions): P
   for (const [cluster, simulation, scenario] of generateRegularTrials(options)) {
     const eventBudget = Math.min(eventsLeft, budget / 2);
     const result = await simulateTrial(context, [cluster, { ...simulation, eventBudget }, scenario]);
-    eventsLeft -= result.coverage.events;
-    skipped += sum(result.unchecked ?? [], (gap) => (gap.code === "runs-skipped" ? gap.skipped : 0));
+    const skippedRuns = sum(result.unchecked ?? [], (gap) => (gap.code === "runs-skipped" ? gap.skipped : 0));
+    // A trial that was cut short has spent its share, even if it took few events.
+    eventsLeft -= skippedRuns > 0 ? Math.max(eventBudget, result.coverage.events) : result.coverage.events;
+    skipped += skippedRuns;
 
     for (const { name } of simulation.sometimes ?? [])
       isReached.set(name, isReached.get(name) || !result.unreached.includes(name));

@@ -299,7 +299,7 @@ class Search {
     const { run, result } = trial;
     const isShort = plan.rounds === shortRounds;
     this.results.push(result);
-    if (result.events >= run.eventBudget) this.skippedFaults++;
+    if (result.cost >= run.eventBudget) this.skippedFaults++;
 
     const isExcused = !isShort && this.options.excuses?.includes(result.violation?.property ?? "");
     if (result.violation && !isExcused) this.failed = trial;

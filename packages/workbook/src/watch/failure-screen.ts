@@ -92,8 +92,7 @@ export class FailureScreen {
 
   private drawVerdict(columns: number): string[] {
     const { record } = this.failure;
-    const loopNote = record.run?.violation?.loopFrom === undefined ? "" : " (↻)";
-    const verdict = clipLines(bold(red(record.message + loopNote)), columns - 2, maxLines.verdict);
+    const verdict = clipLines(bold(red(record.message)), columns - 2, maxLines.verdict);
     // Slips are in the heading, and a hint waits until the learner asks for it.
     const advice = listCauseLines(this.failure)
       .filter(({ kind }) => kind !== "slip" && kind !== "hint")
