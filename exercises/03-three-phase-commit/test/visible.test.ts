@@ -72,7 +72,7 @@ requirement(
 );
 
 requirement(
-  "if the coordinator crashes, participants commit after the pre-commit, and abort before it",
+  "if the coordinator crashes, the participants still decide, and agree",
   {
     id: "coordinator-fails",
     points: 15,

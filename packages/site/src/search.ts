@@ -50,9 +50,9 @@ export const indexOnlyOnce: Plugin = {
 };
 
 export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
-  // An exercise that is in several tracks keeps only its last position.
+  // An exercise that is in several tracks keeps only its last position, and a track that borrows it doesn't count.
   const exercises = readTracks(root)
-    .flatMap((track) => track.exercises)
+    .flatMap(({ name, exercises }) => exercises.filter(({ track }) => track?.alsoIn?.[name] === undefined))
     .filter((exercise, index, all) => all.lastIndexOf(exercise) === index);
 
   const terms = readHeadings(root, "GLOSSARY.md", "###");

@@ -1,7 +1,10 @@
 /** The player's CSS. It is apart from the board's, so that a page with only a board doesn't load it. */
 import { baseStyle } from "./style.ts";
 
-/** The page limits the height of the board and its tables with `--room`. */
+/**
+ * The page limits the height of the board and its tables with `--room`. In a pane, the code gets five lines, and more
+ * if that folds no event. A longer path opens at its end, where the effects usually are.
+ */
 export const playerStyle = `${baseStyle}
 .player{container-type:inline-size;--limit:var(--room,min(70vh,680px))}
 .frame{border:1px solid var(--line);border-radius:8px;overflow:clip;background:var(--paper)}
@@ -79,9 +82,11 @@ summary{cursor:pointer;color:var(--soft)}
 }
 @container (min-width:481px){
 .bare.shows-path .frame{--whole:var(--room,min(80vh,680px));display:flex;flex-direction:column;max-height:var(--whole)}
-.bare.shows-path .stage{flex:none;--limit:calc(var(--whole) - min(var(--whole)*.42,var(--path-height)))}
-.bare.shows-path .beside{display:block;max-height:none;padding:0;border:0}
+.bare.shows-path .stage{flex:none;--limit:calc(var(--whole) - clamp(96px,var(--whole) - 70px - var(--rows)*17px,min(var(--whole)*.5,var(--path-lines)*24px)))}
+.bare.shows-path .beside{display:flex;flex-direction:column-reverse;max-height:none;padding:0;border:0}
 .bare.shows-path .details>.path{display:block;margin-top:4px}
+.bare.shows-path .header:not(.ran){flex-wrap:nowrap;white-space:nowrap}
+.bare.shows-path .header:not(.ran) code{white-space:pre;overflow:hidden;text-overflow:ellipsis}
 .bare.shows-path :is(.legend,.details>:not(.path)){display:none}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}

@@ -12,9 +12,6 @@ import { RowPanel } from "./row-panel.ts";
 
 /** Milliseconds per row during playback. */
 const msPerRow = 1800;
-const minPathLines = 5;
-/** In pixels, with some slack for lines that wrap. */
-const pathLineHeight = 24;
 
 /** Options and callbacks from the page that plays a run. */
 export interface PlayerOptions {
@@ -103,7 +100,8 @@ export class RunPlayer {
     this.player.classList.toggle("has-paths", run.openingRow !== undefined);
     // The room for the code depends on the run alone, so that the board stays in place from event to event.
     const lineCount = run.told[run.openingRow ?? 0]?.path?.length ?? 0;
-    this.player.style.setProperty("--path-height", `${Math.max(minPathLines, lineCount) * pathLineHeight}px`);
+    this.player.style.setProperty("--path-lines", String(lineCount));
+    this.player.style.setProperty("--rows", String(run.rows.length));
     this.tables.load(run);
     this.remarks.textContent = (run.remarks ?? []).map(printable).join(" ");
     renderLegend(run, this.legend);
