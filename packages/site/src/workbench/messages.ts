@@ -137,7 +137,11 @@ export type ToGrader =
     };
 
 /** A run to replay. With `messages`, it is the schedule of a failing run that is tried on fixed code. */
-export type ReplayRequest = RunRequest & Partial<Schedule>;
+export type ReplayRequest = RunRequest &
+  Partial<Schedule> & {
+    /** The id of the requirement that found the run. */
+    readonly foundBy?: string | undefined;
+  };
 
 /** A replayed run. Only a schedule that was tried on fixed code has the further fields. */
 export interface ReplayedRun extends PlayedRun {

@@ -45,7 +45,7 @@ export async function replay(
   const judge = (run: RecordedRun) => judgeRun(requirements, run);
   crashBudgets ??= await findCrashBudgets(requirements.map(({ body }) => body));
   // In a hunt, the reader is the one to find out which events matter.
-  const mark = (run: Trace) => (request.faults ? run : markCitedSteps(outline, run));
+  const mark = (run: Trace) => (request.faults ? run : markCitedSteps(outline, run, request.foundBy));
   const code = { bundle: submission.bundle, surroundings: chooseHost(submission), judge, crashBudgets, mark };
 
   const { messages, choices } = request;

@@ -36,7 +36,7 @@ watch(
   (newToken) => {
     if (!newToken) return;
     boardKey.value++;
-    void bench.run.show(newToken, failure.value?.run);
+    void bench.run.show(newToken, failure.value?.run, failure.value?.record.id);
   },
   { immediate: true },
 );
@@ -56,7 +56,7 @@ watch([() => failure.value?.record.id, isPassed], () => pane.value?.scrollTo(0, 
       <p v-else-if="panes && stage === 'none'" class="report waiting">Grade your code. If the checker finds a run that breaks it, you'll see that run here.</p>
       <RunBoard v-if="token || isRetrying" :key="boardKey" :run="bench.run" :is-grading="isRetrying">
         <p v-if="news" class="news-of-run" role="status">{{ news }}</p>
-        <p v-else-if="failure" class="requirement" :title="failure.record.title">Fails: <MessageText :text="failure.record.title" /></p>
+        <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the check: <MessageText :text="failure.record.title" /></p>
       </RunBoard>
       <RunView v-else-if="ending" :shown="ending"><p>This run is too long to replay, so here is its end.</p></RunView>
     </template>

@@ -8,6 +8,7 @@ import type { NarratedRun } from "@workbook/diagram/board";
 import type { Choice } from "@workbook/harness";
 import { shallowRef } from "vue";
 import { errorMessage } from "../../util.ts";
+import type { ReplayRequest } from "../messages.ts";
 
 export class LiveRun {
   readonly playedRun = shallowRef<PlayedRun>();
@@ -32,14 +33,15 @@ export class LiveRun {
   /**
    * Shows the run of a replay token.
    * @param run the same run, if it is already known: it is shown until the replay finishes
+   * @param foundBy the id of the requirement that found it
    */
-  async show(token: string, run?: NarratedRun): Promise<void> {
+  async show(token: string, run?: NarratedRun, foundBy?: string): Promise<void> {
     this.playedRun.value = run && { run, choices: [], moves: [], holds: false, isOwn: false, others: [] };
-    await this.begin({ token });
+    await this.begin({ token, foundBy });
   }
 
   /** Starts over with this run. */
-  async begin(initialRequest: RunRequest): Promise<void> {
+  async begin(initialRequest: ReplayRequest): Promise<void> {
     this.initialRequest = initialRequest;
     await this.request(initialRequest);
   }
