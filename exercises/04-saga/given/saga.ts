@@ -22,7 +22,7 @@ export interface Step<Result> {
 /** The status of a saga. The last two are final. */
 export type SagaStatus = "running" | "compensating" | "completed" | "compensated";
 
-/** Publishes the saga's new status to the outside world. */
+/** Publishes the saga's new status to the outside world. @public */
 export function show(ctx: Context, status: SagaStatus): void {
   ctx.emit({ type: "saga", status });
 }

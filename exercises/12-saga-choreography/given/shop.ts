@@ -43,17 +43,17 @@ export function oddOrderOf(fate: Fate, random: () => number): Order {
   };
 }
 
-/** Only inventory may call this. */
+/** Only inventory may call this. @public */
 export function isInStock({ item }: Order): boolean {
   return item !== "unicorn";
 }
 
-/** Only payment may call this. */
+/** Only payment may call this. @public */
 export function canPay({ account }: Order): boolean {
   return account !== "bob";
 }
 
-/** Only shipping may call this. */
+/** Only shipping may call this. @public */
 export function isDeliverable({ address }: Order): boolean {
   return address !== "the moon";
 }

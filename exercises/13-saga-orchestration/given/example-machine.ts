@@ -7,7 +7,7 @@ import type { CommandName } from "./messages.ts";
 /** The next state, and the commands to send on entering it. */
 export type ExampleTransition = readonly [state: string, ...commands: CommandName[]];
 
-/** (state, event) → (state, commands). A state ignores any event that it has no entry for. */
+/** (state, event) → (state, commands). A state ignores any event that it has no entry for. @public */
 export const exampleMachine: Readonly<Record<string, Readonly<Record<string, ExampleTransition>>>> = {
   unbegun: { begin: ["reserving", "reserve"] },
   reserving: { "reserve done": ["charging", "charge"], "reserve refused": ["compensated"] },

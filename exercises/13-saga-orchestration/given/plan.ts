@@ -8,7 +8,7 @@ const [reserve, charge, ship] = plans["ship-decides"];
 /** The steps, each with its service, its action and its compensation, as in exercise 11. */
 export const steps = [reserve!, charge!, ship!] as const;
 
-/** The service that executes each command. */
+/** The service that executes each command. @public */
 export const serviceOf: Readonly<Record<CommandName, NodeId>> = {
   reserve: "inventory",
   release: "inventory",

@@ -1,6 +1,6 @@
 /** The retry policy for a command that hasn't had a definite reply. */
 
-/** The maximum number of attempts per command. After a restart, you may count from one again. */
+/** The maximum number of attempts per command. After a restart, you may count from one again. @public */
 export const maxAttempts = 4;
 
 /**
@@ -9,6 +9,7 @@ export const maxAttempts = 4;
  *
  * @param attempt counted from 1
  * @returns milliseconds
+ * @public
  */
 export function pauseMs(attempt: number): number {
   return 250 * 2 ** (attempt - 1);

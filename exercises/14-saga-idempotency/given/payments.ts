@@ -13,10 +13,12 @@ export interface Payment {
 /**
  * The sender gives up after this many unanswered requests for a charge. You choose whether one that got a `conflict`
  * counts.
+ *
+ * @public
  */
 export const patience = 2;
 
-/** How many milliseconds a sender waits for a response before it retries. */
+/** How many milliseconds a sender waits for a response before it retries. @public */
 export const retryAfterMs = 100;
 
 /** The limits that determine how long a key must be kept, in milliseconds. */

@@ -57,19 +57,19 @@ export interface ExploreOptions extends Conditions {
   readonly eventually?: readonly Goal[];
   /**
    * Forbids states in which a live node can no longer decide. Applies to all nodes, or only to those that have never
-   * crashed.
+   * crashed. Default: blocking is allowed.
    */
   readonly nonBlocking?: "all" | "never-crashed";
-  /** Nodes that must be able to decide; all nodes if left out. */
+  /** Nodes that must be able to decide. Default: all. */
   readonly deciders?: readonly string[];
   /**
    * A goal that excuses blocking. In states that reach it, `nonBlocking` forbids nothing and only reports blocked
-   * nodes.
+   * nodes. Default: no excuse.
    */
   readonly mayBlock?: Goal;
   /**
    * Enables symmetry reduction over the nodes that the cluster declares interchangeable. If their behavior or a
-   * property tells them apart, the search falls back to no reduction and adds a note.
+   * property tells them apart, the search falls back to no reduction and adds a note. Default: false.
    */
   readonly symmetry?: boolean;
   /** Limits of the search; 2,000,000 states if left out. */

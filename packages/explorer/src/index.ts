@@ -1,5 +1,7 @@
 /**
- * An explicit-state model checker, which searches every schedule of a cluster within bounds.
+ * An explicit-state model checker, which searches every schedule of a cluster within bounds. You rarely import it:
+ * a requirement gets {@link grading/grading-core/test-case!RequirementTools.explore | explore} as a tool, and any other
+ * test uses {@link checker! | the checker}.
  *
  * @packageDocumentation
  */

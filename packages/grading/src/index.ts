@@ -1,6 +1,24 @@
 /**
- * The API for writing an exercise's requirements, and the schema of a report.
+ * The API for writing an exercise's requirements, and the schema of a report. A requirement is a test that awards
+ * points if a search of the learner's nodes finds no bug.
  *
+ * @example A requirement of the warm-up
+ * ```ts
+ * import { always } from "@workbook/checker";
+ * import { requirement } from "@workbook/grading";
+ * import { expect } from "vitest";
+ * import { warmUp } from "#given/cluster.ts";
+ *
+ * const once = always("one parcel", (seen) => seen.emittedBy("shop").length <= 1);
+ *
+ * requirement("an order ships once", { id: "once", points: 30 }, async ({ explore }) => {
+ *   const options = { faults: { duplicates: 1 }, properties: [once] };
+ *   expect(await explore(warmUp({ orders: 1 }), options)).toHold();
+ * });
+ * ```
+ * @see [Write your own exercise](/docs/instructors/write-an-exercise.md) covers the lesson, the hints and the mutants.
+ * @see {@link grading/grading-core/test-case!RequirementTools | RequirementTools} has the searches, and
+ * {@link grading/grading-core/matchers!ExplorationMatchers | ExplorationMatchers} the assertions.
  * @packageDocumentation
  */
 import "./node-platform.ts";
@@ -8,6 +26,7 @@ import "./node-platform.ts";
 // For learners.
 
 export {
+  type ExplorationMatchers,
   type NodeCommand,
   type PlayOptions,
   type RequirementOptions,

@@ -21,16 +21,18 @@ it("every prerequisite comes earlier in its own track, or is in the core track",
   expect(unmet).toEqual([]);
 });
 
-it("orders the course's own exercises by number in every track", () => {
-  for (const { exercises } of readTracks(root)) {
+it("orders the course's own exercises by number in every track but Backend", () => {
+  for (const { exercises } of readTracks(root).filter(({ name }) => name !== "Backend")) {
     const ids = exercises.filter(({ strict }) => strict).map(({ id }) => id);
     expect(ids).toEqual([...ids].sort());
   }
 });
 
-it("the README's short path needs no other exercise", () => {
-  const [, numbers = ""] = /short path.*?<!-- time: ([\d ]+) -->/s.exec(readFileSync(join(root, "README.md"), "utf8"))!;
-  const ids = exerciseIds(root).filter((id) => numbers.split(" ").includes(id.slice(0, 2)));
+it("the Backend track goes from easy to hard, and needs no other exercise", () => {
+  const ids = readTracks(root)
+    .find(({ name }) => name === "Backend")!
+    .exercises.map(({ id }) => id);
+  expect(ids.map((id) => id.slice(0, 2))).toEqual(["00", "17", "20", "14"]);
   const neededIds = readTracks(root, ids).flatMap(({ exercises }) => exercises.flatMap((one) => one.prerequisites));
   expect(neededIds.filter((id) => !ids.includes(id))).toEqual([]);
 });

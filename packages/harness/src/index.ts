@@ -5,6 +5,36 @@
  * with a handler for each {@link harness/message!Message | message}, {@link harness/context!Context.setTimer | timers},
  * and {@link harness/context!Log | the log}.
  *
+ * @example A node that retries its order until the shop confirms it
+ * ```ts
+ * import type { Context, Node } from "@workbook/harness";
+ *
+ * type Order = { type: "order" };
+ * type Receipt = { type: "receipt" };
+ *
+ * export class Customer implements Node<Receipt> {
+ *   readonly ctx: Context<Order>;
+ *
+ *   constructor(ctx: Context<Order>) {
+ *     this.ctx = ctx;
+ *   }
+ *
+ *   onStart(): void {
+ *     this.onTimer();
+ *   }
+ *
+ *   onTimer(): void {
+ *     this.ctx.send("shop", { type: "order" });
+ *     this.ctx.setTimer("retry", 100);
+ *   }
+ *
+ *   onReceipt(): void {
+ *     this.ctx.cancelTimer("retry");
+ *   }
+ * }
+ * ```
+ * @see [Writing nodes](/docs/WRITING-NODES.md) explains the faults that a node has to survive.
+ * @see [Your exercise's page](/api/#the-exercises) lists its messages.
  * @packageDocumentation
  */
 

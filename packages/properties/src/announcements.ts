@@ -23,6 +23,13 @@ function contradicts(message: Plain | undefined, decided: Decision): boolean {
  * A node that has decided never announces the other outcome. Agreement misses that if the receivers have decided too.
  *
  * @param except the nodes that may forget their decision, and then reply with a presumed one
+ * @example In a requirement of exercise 03
+ * ```ts
+ * const result = await explore(threePhaseCommit({ votes: allYes(2) }), {
+ *   always: [announcesOwnDecision()],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function announcesOwnDecision(except: readonly NodeId[] = []): Always {
   const monitor: Monitor<Deciders> = {

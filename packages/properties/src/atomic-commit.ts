@@ -13,7 +13,18 @@ import {
 } from "@workbook/harness";
 import { listNodes } from "./monitor-parts.ts";
 
-/** AC1: all processes that reach a decision reach the same one. */
+/**
+ * AC1: all processes that reach a decision reach the same one.
+ *
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { drops: 1 },
+ *   always: [agreement],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const agreement: Always = lasting(
   always("AC1 agreement", (view) => {
     const committer = decisions(view).find(({ decision }) => decision === "commit");
@@ -29,7 +40,18 @@ export const agreement: Always = lasting(
   }),
 );
 
-/** AC2: a process cannot reverse its decision, not even by forgetting it in a crash. */
+/**
+ * AC2: a process cannot reverse its decision, not even by forgetting it in a crash.
+ *
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { crashes: 1 },
+ *   always: [finality],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const finality: Always = lasting(
   always("AC2 finality", ({ nodes }) => {
     const reverser = nodes.find(({ reversed }) => reversed);
@@ -43,7 +65,17 @@ export const finality: Always = lasting(
   }),
 );
 
-/** AC3, where the environment makes a process vote No: no process may decide commit. */
+/**
+ * AC3, where the environment makes a process vote No: no process may decide commit.
+ *
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: ["yes", "no"] }), {
+ *   always: [nobodyCommits],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const nobodyCommits: Always = lasting(
   always("AC3 a No forbids commit", (view) => {
     const committer = decisions(view).find(({ decision }) => decision === "commit");
@@ -57,7 +89,17 @@ export const nobodyCommits: Always = lasting(
   }),
 );
 
-/** AC4, where all processes vote Yes and nothing fails: no process may decide abort. */
+/**
+ * AC4, where all processes vote Yes and nothing fails: no process may decide abort.
+ *
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   always: [nobodyAborts],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const nobodyAborts: Always = lasting(
   always("AC4 all Yes and no failure commits", (view) => {
     const aborter = decisions(view).find(({ decision }) => decision === "abort");
@@ -95,6 +137,14 @@ function describeUndecided(nodes: readonly NodeView[]): Diagnosis | undefined {
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param among the nodes that have to decide; all nodes when left out
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { drops: 1 },
+ *   eventually: [everybodyDecides(eventually)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function everybodyDecides(kind: MakeViewGoal, among?: readonly NodeId[]): Goal {
   const goal = kind("a decision by every process", ({ nodes }) =>
@@ -112,6 +162,14 @@ function isOutside(among: readonly NodeId[] | undefined, id: NodeId): boolean {
  * [Skeen81]
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { crashes: 1 },
+ *   eventually: [everybodyUpDecides(eventually)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function everybodyUpDecides(kind: MakeViewGoal): Goal {
   const goal = kind("a decision by every process that is up", ({ nodes }) =>
@@ -136,6 +194,14 @@ export function totalFailure(kind: MakeViewGoal): Goal {
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param among the nodes that count; all nodes when left out
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { crashes: 1 },
+ *   eventually: [everybodyUpDecidesButForTotalFailure(eventually, ["p1"])],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function everybodyUpDecidesButForTotalFailure(kind: MakeViewGoal, among?: readonly NodeId[]): Goal {
   const { reached } = everybodyUpDecides(kind);
@@ -158,6 +224,13 @@ function isTotalFailure({ nodes }: ClusterView): boolean {
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param outcome the decision that all must make
  * @param among the nodes that have to decide; all nodes when left out
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: ["yes", "no"] }), {
+ *   eventually: [everybody(eventually, "abort")],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function everybody(kind: MakeViewGoal, outcome: Decision, among?: readonly NodeId[]): Goal {
   const goal = kind(`${withArticle(outcome)} by every process`, ({ nodes }) =>
@@ -180,6 +253,14 @@ export function everybody(kind: MakeViewGoal, outcome: Decision, among?: readonl
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param outcome the decision that at least one must make
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { timeouts: 1 },
+ *   sometimes: [somebody(sometimes, "abort")],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function somebody(kind: MakeViewGoal, outcome: Decision): Goal {
   const goal = kind(`${withArticle(outcome)} by at least one process`, ({ nodes }) =>

@@ -218,6 +218,13 @@ function messagesUpTo(max: number): Monitor<number> {
  * No run takes more messages than this.
  *
  * @param max the limit for all nodes together
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   always: [messagesAtMost(8)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function messagesAtMost(max: number): Always {
   return always("messages", messagesUpTo(max), (sent) =>

@@ -17,10 +17,13 @@ import { fieldOf, noFields, type PersistentRecord, withField } from "./persisten
 
 // Externally visible effects: none happens twice, and none is missing.
 
+/** A value that a node has passed to `ctx.emit`. */
 interface EmittedEffect {
+  /** Who emitted it. */
   readonly node: NodeId;
   /** The observation, as canonical text. */
   readonly what: string;
+  /** How often it was emitted. */
   readonly times: number;
 }
 
@@ -61,6 +64,13 @@ export const noEffectTwice: Always = always("no effect twice", effects, (history
  * @param node the one that must call `ctx.emit`
  * @param observation what it must emit, compared by value
  * @param verdict what a report says if it never does; by default, it quotes the observation
+ * @example In a requirement of exercise 00
+ * ```ts
+ * const result = await explore(warmUp({ orders: 2 }), {
+ *   eventually: [effect(eventually, "order 2 ships", "shop", { shipped: 2 })],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function effect(
   kind: MakeGoal<readonly EmittedEffect[]>,
@@ -232,6 +242,17 @@ function addEffect(before: HadEffects, name: string): HadEffects {
  * The safety half of exactly-once: no effect happens twice. {@link tookEffect} is the liveness half.
  *
  * @param effects the monitor from {@link followEffects}
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const promises = followEffects((node, record) =>
+ *   is(record, { type: "prepared" }) ? `the promise of ${node}` : undefined,
+ * );
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { duplicates: 1 },
+ *   always: [exactlyOnce(promises)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function exactlyOnce(effects: Monitor<HadEffects>): Always {
   return always(

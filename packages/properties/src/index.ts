@@ -1,7 +1,22 @@
 /**
  * The safety and liveness properties of the protocols, each defined once, with its source. The exports are grouped by
- * topic, one file each. A `follow…` function builds a monitor, which that file's properties take as an argument. These
- * names need a word of explanation:
+ * topic, one file each. A `follow…` function builds a monitor, which that file's properties take as an argument.
+ *
+ * @example Atomic commit despite a lost message, in a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { drops: 1 },
+ *   always: [agreement, finality],
+ *   sometimes: [everybody(sometimes, "commit")],
+ *   eventually: [everybodyDecides(eventually)],
+ * });
+ * expect(result).toHold();
+ * ```
+ * @see {@link properties/atomic-commit!agreement | agreement} for commit protocols,
+ * {@link properties/saga!sagaGuarantee | sagaGuarantee} for sagas, and
+ * {@link properties/effects!exactlyOnce | exactlyOnce} for retries.
+ * @see {@link harness/property!always | always} builds a property of your own from a monitor.
+ * @remarks These names need a word of explanation:
  *
  * - Skeen's theorem: "beside" means "at the same time as, on another node". `besideBothOutcomes` finds the local states
  *   that can coexist with both a commit and an abort. `noncommittableBesideCommit` finds those that can coexist with a
@@ -13,7 +28,6 @@
  *   saga's progress before any effect, and `advanced` applies one effect to it.
  * - Helpers: `is(message, { type: "ack" })` matches fields, `HeldIn` looks up a balance, `HadEffects` lists the effects
  *   so far, and a `DirectName` is an isolation anomaly that isn't a dependency cycle.
- *
  * @packageDocumentation
  */
 

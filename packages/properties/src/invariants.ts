@@ -94,6 +94,18 @@ export function conservation(amounts: Monitor<Amounts>): Always {
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param amounts the monitor from {@link followAmounts}
+ * @example In a requirement of exercise 00
+ * ```ts
+ * // An item leaves when the shop emits, and arrives when the customer does.
+ * const stock = followAmounts("stock", { shop: 2 }, ({ kind, node }) =>
+ *   kind === "emit" ? [{ place: node, amount: node === "shop" ? -1 : 1 }] : [],
+ * );
+ * const result = await explore(warmUp({ orders: 2 }), {
+ *   faults: { drops: 1 },
+ *   eventually: [conserved(eventually, stock)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function conserved(kind: MakeGoal<Amounts>, amounts: Monitor<Amounts>): Goal {
   const initialTotal = amounts.initial([]).total;
@@ -114,6 +126,17 @@ export function conserved(kind: MakeGoal<Amounts>, amounts: Monitor<Amounts>): G
  * No place ever holds a negative amount: a shop sells nothing that it does not have.
  *
  * @param amounts the monitor from {@link followAmounts}
+ * @example In a requirement of exercise 00
+ * ```ts
+ * const stock = followAmounts("stock", { shelf: 2 }, ({ kind, node }) =>
+ *   kind === "emit" && node === "shop" ? [{ place: "shelf", amount: -1 }] : [],
+ * );
+ * const result = await explore(warmUp({ orders: 2 }), {
+ *   faults: { duplicates: 1 },
+ *   always: [neverNegative(stock)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function neverNegative(amounts: Monitor<Amounts>): Always {
   return always(`no ${amounts.name} that is not there`, amounts, ({ below }) => {

@@ -6,6 +6,10 @@ import type { Diagnosis, Goal, Monitor, NodeId, Observed, Plain } from "@workboo
  *
  * @param data a message, a log record or an observation
  * @param fields the expected values, compared with `===`
+ * @example
+ * ```ts
+ * expect(is({ type: "vote", vote: "no" }, { type: "vote" })).toBe(true);
+ * ```
  */
 export function is(data: Plain, fields: Readonly<Record<string, Plain>>): boolean {
   if (data === null || typeof data !== "object" || Array.isArray(data)) return false;

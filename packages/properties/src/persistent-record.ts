@@ -9,14 +9,19 @@ export type PersistentRecord<V> = TreapNode<V> | null;
 
 /** The sort key of a field. The hash comes first, because numbers compare faster than strings. */
 interface Key {
+  /** Computed from the name. */
   readonly hash: number;
+  /** The field's name. */
   readonly name: string;
 }
 
 /** One field of the map. `before` is the left subtree and `after` the right one. */
 interface TreapNode<V> extends Key {
+  /** What the field holds. */
   readonly value: V;
+  /** The subtree of the smaller keys. */
   readonly before: PersistentRecord<V>;
+  /** The subtree of the larger keys. */
   readonly after: PersistentRecord<V>;
 }
 
@@ -28,6 +33,10 @@ export const noFields = null;
  *
  * @param record the map to look in
  * @param name the key; an unknown one gives `undefined`
+ * @example
+ * ```ts
+ * expect(fieldOf(withField(noFields, "p1", "yes"), "p1")).toBe("yes");
+ * ```
  */
 export function fieldOf<V>(record: PersistentRecord<V>, name: string): V | undefined {
   return lookUp(record, { hash: hashName(name), name });
@@ -38,6 +47,10 @@ export function fieldOf<V>(record: PersistentRecord<V>, name: string): V | undef
  *
  * @param record the map to list
  * @param matches filters them before sorting, which matters because invariants are checked after every change
+ * @example
+ * ```ts
+ * expect(fieldsOf(withField(noFields, "p1", "yes"))).toEqual([["p1", "yes"]]);
+ * ```
  */
 export function fieldsOf<V>(record: PersistentRecord<V>, matches?: (value: V) => boolean): [string, V][] {
   const fields: [string, V][] = [];
@@ -57,6 +70,11 @@ export function fieldsOf<V>(record: PersistentRecord<V>, matches?: (value: V) =>
  * @param record the original, which stays as it is
  * @param name the key to set or remove
  * @param value replaces the old one; `undefined` removes it
+ * @example
+ * ```ts
+ * const votes = withField(noFields, "p1", "yes");
+ * expect(withField(votes, "p1", undefined)).toEqual(noFields);
+ * ```
  */
 export function withField<V>(record: PersistentRecord<V>, name: string, value: V | undefined): PersistentRecord<V> {
   const key = { hash: hashName(name), name };

@@ -114,6 +114,7 @@ export function tellsOneStory(sender: NodeId): Always {
 // A coordinator's `end` record: after it, the coordinator may forget the transaction, and answers inquiries with the
 // presumed outcome. [MLO86]
 
+/** How far the coordinator is with forgetting the transaction. */
 interface EndRecordState {
   /** The state of the `end` record: missing, written but not yet stable, or stable. */
   readonly ended: "no" | "unless it crashes" | "yes";
@@ -167,6 +168,14 @@ function endRecordMonitor(coordinator: NodeId): Monitor<EndRecordState> {
  * After its `end` record, a coordinator decides nothing, and sends a decision only in reply to an inquiry.
  *
  * @param coordinator the node whose log and messages are checked
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { crashes: 1 },
+ *   always: [staysForgotten("coordinator")],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function staysForgotten(coordinator: NodeId): Always {
   return always("forgotten", endRecordMonitor(coordinator), ({ needless }) => {
@@ -228,6 +237,14 @@ interface Quiescence {
  * others. One unnecessary message is tolerated, because a timer may still have been running.
  *
  * @param acknowledged the acks that a decision needs; none when left out
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { drops: 1 },
+ *   always: [fallsSilent({ teller: "coordinator", by: ["p1", "p2"] })],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function fallsSilent(acknowledged?: Acknowledged): Always {
   const isAnnouncer = (node: NodeId) => node === acknowledged?.teller;

@@ -175,6 +175,21 @@ function isAlreadyApplied({ done, standing }: SagaProgress, { step, kind }: Saga
  * The safety half of the guarantee: every saga's effects are a prefix of T1 … Tn or of T1 … Tj Cj … C1.
  *
  * @param sagas the monitor from {@link followSagas}
+ * @example In a requirement of exercise 04
+ * ```ts
+ * const services = ["flight", "hotel"];
+ * const steps = services.map((name) => ({ action: name, compensation: `cancel ${name}` }));
+ * const readEffect: ReadSagaEffect = (event) => {
+ *   if (event.kind !== "emit" || event.node === "agency") return undefined;
+ *   const kind = is(event.observation, { type: "booked" }) ? "action" : "compensation";
+ *   return { saga: "trip", step: services.indexOf(event.node), kind };
+ * };
+ * const sagas = followSagas(steps, readEffect);
+ *
+ * const cluster = trip({ services, full: "hotel", stumbles: [], manner: "says" });
+ * const result = await explore(cluster, { always: [sagaGuarantee(sagas)] });
+ * expect(result).toHold();
+ * ```
  */
 export function sagaGuarantee(sagas: Monitor<Sagas>): Always {
   return always("saga guarantee", sagas, (all) => {
@@ -212,6 +227,23 @@ export function sagasEnd(kind: MakeGoal<Sagas>, sagas: Monitor<Sagas>, steps: re
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param sagas the monitor from {@link followSagas}
  * @param steps the saga's steps, in the order of their actions
+ * @example In a requirement of exercise 04
+ * ```ts
+ * const services = ["flight", "hotel"];
+ * const steps = services.map((name) => ({ action: name, compensation: `cancel ${name}` }));
+ * const readEffect: ReadSagaEffect = (event) => {
+ *   if (event.kind !== "emit" || event.node === "agency") return undefined;
+ *   const kind = is(event.observation, { type: "booked" }) ? "action" : "compensation";
+ *   return { saga: "trip", step: services.indexOf(event.node), kind };
+ * };
+ * const sagas = followSagas(steps, readEffect);
+ *
+ * const cluster = trip({ services, full: "none", stumbles: [], manner: "says" });
+ * const result = await explore(cluster, {
+ *   eventually: [sagaCompletes(eventually, sagas, steps)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function sagaCompletes(kind: MakeGoal<Sagas>, sagas: Monitor<Sagas>, steps: readonly SagaStep[]): Goal {
   return makeDiagnosedGoal(
@@ -242,6 +274,23 @@ function describeStall(steps: readonly SagaStep[], saga: readonly [string, SagaP
  * @param sagas the monitor from {@link followSagas}
  * @param j the number of actions before the compensation began; at least 1, since a saga without effects is invisible
  * here
+ * @example In a requirement of exercise 04
+ * ```ts
+ * const services = ["flight", "hotel"];
+ * const steps = services.map((name) => ({ action: name, compensation: `cancel ${name}` }));
+ * const readEffect: ReadSagaEffect = (event) => {
+ *   if (event.kind !== "emit" || event.node === "agency") return undefined;
+ *   const kind = is(event.observation, { type: "booked" }) ? "action" : "compensation";
+ *   return { saga: "trip", step: services.indexOf(event.node), kind };
+ * };
+ * const sagas = followSagas(steps, readEffect);
+ *
+ * const cluster = trip({ services, full: "hotel", stumbles: [], manner: "says" });
+ * const result = await explore(cluster, {
+ *   sometimes: [sagaGoesBack(sometimes, sagas, 1)],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function sagaGoesBack(kind: MakeGoal<Sagas>, sagas: Monitor<Sagas>, j: number): Goal {
   const effects = [...labelSteps(j, "T"), ...labelSteps(j, "C").reverse()].join(" ");

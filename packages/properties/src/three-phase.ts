@@ -19,6 +19,13 @@ interface Rounds {
  *
  * @param coordinator the node that leads the rounds
  * @param participants the nodes that vote
+ * @example In a requirement of exercise 03
+ * ```ts
+ * const result = await explore(threePhaseCommit({ votes: allYes(2) }), {
+ *   always: [threeRounds("coordinator", ["p1", "p2"])],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function threeRounds(coordinator: NodeId, participants: readonly NodeId[]): Always {
   const votes = participants.map((id) => `yes from ${id}`);

@@ -48,7 +48,18 @@ const uncertainty: Monitor<Uncertainty> = {
   },
 };
 
-/** A participant that voted Yes does not decide before it is told the decision. */
+/**
+ * A participant that voted Yes does not decide before it is told the decision.
+ *
+ * @example In a requirement of exercise 02
+ * ```ts
+ * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+ *   faults: { timeouts: 1 },
+ *   always: [noDecisionInDoubt],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const noDecisionInDoubt: Always = always("uncertainty", uncertainty, ({ unilateral }) => {
   if (unilateral === undefined) return undefined;
 
@@ -59,12 +70,15 @@ export const noDecisionInDoubt: Always = always("uncertainty", uncertainty, ({ u
   };
 });
 
+/** What each node knows of the outcome, and what a crash would erase. */
 interface Knowledge {
+  /** Nodes that are running. */
   readonly up: readonly NodeId[];
   /** Nodes that have restarted. */
   readonly recovered: readonly NodeId[];
   /** Nodes that have a record on stable storage. */
   readonly remembering: readonly NodeId[];
+  /** Nodes that have sent a Yes. */
   readonly votedYes: readonly NodeId[];
   /** Nodes that may have voted Yes, and have received the decision but not forced it, so a crash would erase it. */
   readonly forgetful: readonly NodeId[];
@@ -204,6 +218,7 @@ export const everyInquiryAnswered: Goal = answersOnceDecided("inquiry", ["decisi
 
 /** Which nodes send inquiries, and what variations are allowed. */
 interface InquiryRules {
+  /** The nodes that have to ask. */
   readonly askers: readonly NodeId[];
   /** Other message types that get the same reply as the inquiry. */
   readonly orElse?: readonly string[];

@@ -9,6 +9,10 @@ export type YesOrNo = "yes" | "no";
  * All ways in which this number of participants can vote.
  *
  * @param participants how many vote; n of them give 2ⁿ assignments
+ * @example
+ * ```ts
+ * expect(assignments(2)).toContainEqual(["no", "yes"]);
+ * ```
  */
 export function assignments(participants: number): YesOrNo[][] {
   if (participants === 0) return [[]];
@@ -22,6 +26,10 @@ export function assignments(participants: number): YesOrNo[][] {
  * All ways in which 1 to `max` participants can vote.
  *
  * @param max the largest number of participants
+ * @example
+ * ```ts
+ * expect(assignmentsUpTo(2)).toEqual([...assignments(1), ...assignments(2)]);
+ * ```
  */
 export function assignmentsUpTo(max: number): YesOrNo[][] {
   return Array.from({ length: max }, (_, index) => assignments(index + 1)).flat();
@@ -32,6 +40,10 @@ export function assignmentsUpTo(max: number): YesOrNo[][] {
  * interchangeable.
  *
  * @param participants how many vote; n of them give n + 1 assignments
+ * @example
+ * ```ts
+ * expect(mixtures(2)).toHaveLength(3); // With 0, 1 and 2 No votes.
+ * ```
  */
 export function mixtures(participants: number): YesOrNo[][] {
   return Array.from({ length: participants + 1 }, (_, noes) =>
@@ -43,6 +55,10 @@ export function mixtures(participants: number): YesOrNo[][] {
  * A Yes from every participant.
  *
  * @param participants how many vote
+ * @example
+ * ```ts
+ * expect(allYes(2)).toEqual(["yes", "yes"]);
+ * ```
  */
 export function allYes(participants: number): YesOrNo[] {
   return Array.from({ length: participants }, () => "yes" as const);
@@ -57,13 +73,18 @@ export type Voters = {
 };
 
 /** The part of the simulator's `Rng` that generating voters needs. */
-interface Rng {
+interface VoterRng {
+  /** True if this trial asks for many nodes. */
   readonly isLargeCluster?: boolean;
   /** @deprecated Use `isLargeCluster`. @hidden */
   readonly isCrowd?: boolean;
+  /** Samples a size up to `max`, or up to `large` for a large cluster. */
   size(max: number, large?: number): number;
+  /** Samples a whole number below the limit. */
   below(limit: number): number;
+  /** Picks an item at random. */
   oneOf<T>(items: readonly T[]): T;
+  /** Picks the items in rotation, from one trial to the next. */
   inTurn<T>(items: readonly T[]): T;
 }
 
@@ -78,13 +99,13 @@ type Noes = "none" | "one" | "many";
  * @param large the number of participants in a large cluster
  * @param noes how many vote No. If it is left out, all vote Yes in half of the clusters.
  */
-export function drawVoters(rng: Rng, max: number, large: number, noes?: Noes): Voters {
+export function drawVoters(rng: VoterRng, max: number, large: number, noes?: Noes): Voters {
   const participants = rng.size(max, large);
   const isLarge = rng.isLargeCluster ?? rng.isCrowd ?? false;
   return { votes: drawVotes(rng, participants, isLarge, noes), names: drawNames(rng, participants, isLarge) };
 }
 
-function drawVotes(rng: Rng, participants: number, isLarge: boolean, requestedNoes: Noes | undefined): YesOrNo[] {
+function drawVotes(rng: VoterRng, participants: number, isLarge: boolean, requestedNoes: Noes | undefined): YesOrNo[] {
   const kinds = ["none", "none", "none", "one", "many", "one"] as const;
   const noes = requestedNoes ?? (isLarge ? rng.inTurn(kinds) : rng.oneOf(kinds));
   const position = rng.oneOf([0, participants - 1, rng.below(participants)]);
@@ -93,7 +114,7 @@ function drawVotes(rng: Rng, participants: number, isLarge: boolean, requestedNo
 }
 
 /** Either p1, p2, and so on, or confusable names in random order. */
-function drawNames(rng: Rng, participants: number, isLarge: boolean): NodeId[] {
+function drawNames(rng: VoterRng, participants: number, isLarge: boolean): NodeId[] {
   if (!isLarge && rng.oneOf([true, false])) return allYes(participants).map((_, index) => `p${index + 1}`);
   const names: NodeId[] = [];
   for (let index = 0; index < participants; index++) names.splice(rng.below(index + 1), 0, lookalike("p", index));
@@ -110,7 +131,17 @@ export interface Votes {
   readonly told: readonly NodeId[];
 }
 
-/** Tracks the `vote` messages that nodes send. A No that follows an abort decision doesn't count as a vote. */
+/**
+ * Tracks the `vote` messages that nodes send. A No that follows an abort decision doesn't count as a vote.
+ *
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: ["yes", "no"] }), {
+ *   sometimes: [sometimes("a No vote", votesCast, ({ no }) => no.length > 0)],
+ * });
+ * expect(result).toHold();
+ * ```
+ */
 export const votesCast: Monitor<Votes> = {
   name: "votes cast",
   watches: ["send", "deliver"],
@@ -152,6 +183,14 @@ interface Ballot {
  *
  * @param coordinator the node that decides
  * @param participants the nodes whose votes it needs
+ * @example In a requirement of exercise 01
+ * ```ts
+ * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+ *   faults: { duplicates: 1 },
+ *   always: [commitNeedsEveryYes("coordinator", ["p1", "p2"])],
+ * });
+ * expect(result).toHold();
+ * ```
  */
 export function commitNeedsEveryYes(coordinator: NodeId, participants: readonly NodeId[]): Always {
   const ballots: Monitor<Ballot> = {

@@ -24,7 +24,10 @@ export type Chance = number | Readonly<Record<string, number>>;
  * The probabilities of the node faults other than a crash (so far only `pause`), each of which may happen after a step.
  * Default: 0.
  */
-export type NodeFaultChances = { readonly [Fault in NodeFault]?: Chance };
+export type NodeFaultChances = {
+  /** That a node pauses after a step. */
+  readonly pause?: Chance;
+};
 
 /**
  * A fault profile: the maximum probability of each fault. It's named after swarm testing, in which each run uses its
@@ -76,7 +79,7 @@ export interface Swarm extends NodeFaultChances {
   readonly atMost?: Readonly<Partial<Record<FaultKind, number>>>;
 }
 
-/** The kinds of faults that are counted. */
+/** The kinds of faults that are counted. @useDeclaredType */
 export type FaultKind = Exclude<BudgetName, "restarts" | "timeouts">;
 
 /** Restarts and timeouts aren't injected: they happen when their time comes. */
@@ -86,8 +89,10 @@ export function isInjected(name: BudgetName): name is FaultKind {
 
 const injectedFaults = budgetNames.filter(isInjected).map((name) => faultKinds[name]);
 
-/** The number of faults of each kind. Kinds that {@link noFaults} lacks are left out if none happened. */
-export type FaultCounts = typeof noFaults & { [Kind in FaultKind]?: number };
+/** The number of faults of each kind. Pauses are left out if none happened. */
+export type FaultCounts = Record<"crashes" | "drops" | "duplicates" | "partitions", number> & {
+  [Kind in FaultKind]?: number;
+};
 
 export const noFaults = { crashes: 0, drops: 0, duplicates: 0, partitions: 0 };
 

@@ -1,6 +1,20 @@
 /**
  * Deterministic simulation of systems that are too large to model-check: virtual time, swarm testing, and shrinking.
+ * A requirement gets its `simulate` as a tool, and imports latencies and fault profiles from here.
  *
+ * @example Forty orders on a lossy network, in a requirement of exercise 00
+ * ```ts
+ * const result = await simulate(warmUp({ orders: 40 }), {
+ *   seeds: 20,
+ *   latency: uniform(1, 50),
+ *   faults: { ...calm, drop: 0.1 },
+ *   always: [noEffectTwice],
+ * });
+ * expect(result).toHold();
+ * ```
+ * @see {@link simulator/fault-injector!Swarm | Swarm} lists the faults, and
+ * {@link simulator/random-numbers!Latency | Latency} the delays.
+ * @see {@link grading/grading-core/test-case!RequirementTools.fuzz | fuzz} generates the clusters too.
  * @packageDocumentation
  */
 

@@ -61,7 +61,7 @@ export interface SimulateOptions extends SimulationConfig {
   readonly eventually?: readonly Goal[];
   /**
    * An event to wait for. Faults end once it has happened, or else at `faultsMs`. If it happens in no run, the result
-   * reports it as "not checked".
+   * reports it as "not checked". Default: none.
    */
   readonly witness?: Witness | undefined;
   /**
@@ -71,7 +71,7 @@ export interface SimulateOptions extends SimulationConfig {
   readonly waitsForGoals?: boolean;
   /** Shrinks a failing run, which takes most of the time. Default: true. */
   readonly shrinks?: boolean;
-  /** Rules whose violation only ends the simulation, like a bound, and yields no counterexample. */
+  /** Rules whose violation only ends the simulation, like a bound, and yields no counterexample. Default: none. */
   readonly excuses?: readonly string[];
   /** Repeats the last seed with fresh modules, to detect nondeterministic nodes. Default: true. */
   readonly audits?: boolean;
@@ -80,10 +80,11 @@ export interface SimulateOptions extends SimulationConfig {
    * is reported as `unchecked`. @internal
    */
   readonly eventBudget?: number | undefined;
-  /** The budget for shrinking. It counts events rather than time, so that the result is the same on every machine. */
+  /** The budget for shrinking. It counts events, so the result is the same on every machine. Default: 3,000,000. */
   readonly shrinkingEvents?: number;
   /**
    * Receives every observed event of every run with its virtual time, for example to measure latency and throughput.
+   * Default: none.
    */
   readonly observe?: Observer;
   /** Runs the nodes. */

@@ -10,6 +10,8 @@ import { distFolder, fingerprintSite, stampName } from "@workbook/workbook/inter
 import { restoreSwallowedOptions } from "@workbook/workbook/internal/swallowed-options";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { build, createServer } from "vitepress";
+import { checkCoverage } from "./typedoc/coverage.ts";
+import { readEntries } from "./typedoc/entries.ts";
 import { generateReference } from "./typedoc/generate.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -92,7 +94,8 @@ async function serveSources(): Promise<void> {
   process.stdout.write(`Course site: ${server.resolvedUrls?.local[0]}\n`);
 }
 
-function writeReference(): Promise<void> {
+async function writeReference(): Promise<void> {
   process.chdir(docs);
-  return generateReference(root);
+  await generateReference(root);
+  checkCoverage(root, readEntries(root));
 }

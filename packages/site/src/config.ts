@@ -24,6 +24,7 @@ import { makeScrollable } from "./markdown/scrolling.ts";
 import { insertWorkbenches } from "./markdown/workbench.ts";
 import { apiSidebar, findNextLesson, navigation, sidebar } from "./navigation.ts";
 import { configureSearch, indexOnlyOnce } from "./search.ts";
+import { readEntries } from "./typedoc/entries.ts";
 import { referenceOnDemand } from "./typedoc/on-demand.ts";
 import { pruneHashMap, toSitePath } from "./urls.ts";
 import { workbenchModules } from "./workbench/build/plugin.ts";
@@ -36,6 +37,7 @@ const mode = process.env["SITE_MODE"];
 const isPreview = mode === "preview";
 const exercises = exerciseIds(root);
 const courseSidebar = sidebar(root);
+const apiEntries = isPreview ? [] : readEntries(root);
 
 /**
  * An inline script that hides a lesson's text before the first paint if the split view is going to replace it. Readers
@@ -109,15 +111,16 @@ export default defineConfig({
   markdown: {
     theme: codeColors,
     config(md) {
-      linkApiNames(md, root);
-      layOutReference(md, root);
+      const repositoryUrl = toPublicUrl(process.env["SITE_REPOSITORY"] ?? "") ?? findRepositoryUrl(root);
+      linkApiNames(md, root, apiEntries);
+      layOutReference(md, root, repositoryUrl);
       rewriteProjectLinks(md, root);
       linkCitations(md, root);
       makeScrollable(md);
       sizePictures(md, root);
       insertWorkbenches(md, root, exercises);
       insertCourseMap(md, root);
-      insertCloneCommand(md, toPublicUrl(process.env["SITE_REPOSITORY"] ?? "") ?? findRepositoryUrl(root));
+      insertCloneCommand(md, repositoryUrl);
       collapseSections(md, root);
     },
   },
@@ -131,6 +134,11 @@ export default defineConfig({
   },
   vite: {
     publicDir: fileURLToPath(new URL("../../../docs/public", import.meta.url)),
+    define: {
+      __API_URLS__: JSON.stringify(
+        Object.fromEntries(apiEntries.map(({ file, name, url }) => [`${file} ${name}`, url])),
+      ),
+    },
     clearScreen: false,
     logLevel: "error",
     worker: { format: "es" },

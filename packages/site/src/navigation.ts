@@ -86,11 +86,17 @@ function groupPages(root: string, text: string, pages: readonly Page[]): { text:
 
 /** The sidebar of the API reference has a group for each section of its entry page. */
 export const apiSidebar: DefaultTheme.SidebarItem[] = [
-  { items: [{ text: "API reference", link: "/api/" }] },
+  {
+    items: [
+      { text: "API reference", link: "/api/" },
+      { text: "The exercises", link: "/api/#the-exercises" },
+    ],
+  },
   apiGroup("Writing nodes", ["harness/context", "harness/node", "harness/message"]),
   apiGroup("Checking your own protocol", [
     "checker/cluster",
     "checker/properties",
+    "checker/grading-core/observer",
     "checker/explore",
     "checker/simulate",
     "checker/histories",
@@ -98,6 +104,7 @@ export const apiSidebar: DefaultTheme.SidebarItem[] = [
   apiGroup("Writing an exercise", [
     "grading/grading-core/requirement",
     "grading/grading-core/test-case",
+    "grading/grading-core/matchers",
     "harness/cluster",
     "harness/faults",
     "harness/property",

@@ -5,34 +5,46 @@
  *
  * A keyword is a hidden word that we add to a section's indexed text. The section that should come first for "2PC" gets
  * `=2pc`, and the runners-up get `~2pc`. A half-typed API name doubles the sign, as in `==settim` for `setTimer`, and
- * ranks below every whole keyword.
+ * ranks below every whole keyword. An API name in its exact case, as in `=~^vote` for `Vote`, ranks above them all.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Exercise } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
 import type { DefaultTheme, Plugin } from "vitepress";
+import { memberPrefixes } from "./markdown/guide-links.ts";
 import { sourceOf } from "./markdown/links.ts";
 
 /** How a query is run. These functions are serialized into pages, so each must be self-contained. */
 export const searchOptions = {
-  /** The query's words, and then the whole query as a keyword, whatever its case, punctuation and plural. */
+  /** The query as an exact name, its words, and then all of it as a keyword, whatever its case, punctuation and plural. */
   tokenize(query: string): string[] {
     const words = query.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
     const keyword = words.join("+").replace(/s$/, "");
-    return keyword ? [...words, ...["==", "~~", "=", "~"].map((marker) => marker + keyword)] : words;
+    const exactName = query
+      .replace(/\(\)|\s+$|^\s+/g, "")
+      .replace(/[A-Z]/g, "^$&")
+      .replaceAll("_", "+")
+      .toLowerCase();
+    return keyword ? [`=~${exactName}`, ...words, ...["==", "~~", "=", "~"].map((marker) => marker + keyword)] : words;
   },
   prefix: (term: string) => !/^[=~]/.test(term),
   // Allow typos only from five letters on: "2PC" must not match "3PC".
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
   // The boosts are orders of magnitude apart, so that a keyword's marker outweighs the full-text score.
-  boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[term.replace(/[^=~].*/s, "")] ?? 1,
+  boostTerm: (term: string) =>
+    ({ "=~": 1e36, "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[term.replace(/[^=~].*/s, "")] ?? 1,
   boostDocument(url: string, term: string): number {
     // Someone who searches from the API reference is looking for its entries.
     const isInReference = globalThis.location?.pathname.includes("/api/");
     const apiBoost = isInReference ? 20 : 0.01;
-    // The checker's `explore` and `simulate` come before their namesakes in the engines.
-    if (/\/api\/(explorer|simulator)/.test(url)) return apiBoost / 10;
+    // Many exercises have a `Vote`. The reader's own comes first, and then the earlier ones.
+    const [, number] = /\/api\/exercises\/(\d\d)-/.exec(url) ?? [];
+    const isOwnExercise = globalThis.location?.pathname.includes(`/exercises/${number}-`);
+    if (isOwnExercise) return term.startsWith("=~") ? 1_000 * apiBoost : apiBoost;
+    if (number) return apiBoost / (10 + 10 * Number(number));
+    // The engines' names come after their namesakes, such as the checker's `explore`.
+    if (/\/api\/(explorer|protocols|simulator)/.test(url)) return apiBoost / 2_000;
     if (url.includes("/api/")) return apiBoost;
     // In a search from the API reference, only the best lesson on a topic outranks the API's entries.
     if (isInReference && term.startsWith("~")) return 0;
@@ -88,7 +100,9 @@ function addKeywords(html: string, page: string, lessonsByTopic: Topics, terms: 
   }
 
   const name = page.replace(/^docs\/|(\/index)?\.md$/g, "");
-  if (name.startsWith("api/")) return addApiKeywords(html, terms);
+  if (name.startsWith("api/exercises/"))
+    return addHeadingKeywords(html, "h3", (title) => listExactKeywords(title, lessonsByTopic));
+  if (name.startsWith("api/")) return addApiKeywords(html, terms, lessonsByTopic);
 
   const withCommands = name === "COMMANDS" ? addCommandKeywords(html) : html;
   const titled = addHeadingKeywords(withCommands, "h1", (title) => [primaryKeyword(title), primaryKeyword(name)]);
@@ -132,6 +146,12 @@ function addCommandKeywords(html: string): string {
 
 const primaryKeyword = (query: string) => `=${toKeyword(query)}`;
 const secondaryKeyword = (query: string) => `~${toKeyword(query)}`;
+
+/** None for a lesson's topic in lower case or in the plural: "backoff" and "Sagas" mean the lessons. */
+function listExactKeywords(name: string, lessonsByTopic: Topics): string[] {
+  const isTopic = /^[^A-Z]*$|s\s*$/.test(name) && lessonsByTopic.has(toKeyword(name));
+  return isTopic ? [] : searchOptions.tokenize(name).slice(0, 1);
+}
 
 function toKeyword(query: string): string {
   return searchOptions.tokenize(query).at(-1)?.slice(1) ?? "";
@@ -189,7 +209,9 @@ function findTermLessons(root: string, exercises: readonly Exercise[], terms: re
  * server.
  */
 function selectPublicText(source: string): string {
-  return /^search: false$/m.test(source) ? "" : source.replace(/^## Engine internals$.*|^```.*?^```$/gms, "");
+  return /^search: false$/m.test(source)
+    ? ""
+    : source.replace(/^## Engine internals$.*|^```.*?^```$|^Source: [^\n]*/gms, "");
 }
 
 /** Likely queries from a learner who doesn't know a method's name. These find it from any page. */
@@ -205,26 +227,26 @@ const queriesByMember: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Indexes the sections of an API page under the names that they document. */
-function addApiKeywords(html: string, terms: readonly string[]): string {
-  /** What lessons write before the members of these interfaces. */
-  const prefixes: Readonly<Record<string, string>> = { Context: "ctx.", Log: "ctx.log." };
+function addApiKeywords(html: string, terms: readonly string[], lessonsByTopic: Topics): string {
   let owner = "";
 
   // A heading names an export or a method, and a table's row names a property.
   const names = /<h([35])[^>]*>(\w+)(\(\))?\??\s*<a.*?<\/h\1>|id="property-[^>]*><\/a>\s*<code>(\w+)/g;
   return html.replace(names, (markup, level, heading, call, property) => {
     const name: string = heading ?? property;
+    const exactKeywords = listExactKeywords(name, lessonsByTopic);
     if (level === "3") {
       owner = name;
       // A search for "decision" means neither the type `Decision` nor the function `decisions`.
       const resemblesTerm = terms.some((term) => term !== name && toKeyword(term) === toKeyword(name));
-      if (resemblesTerm) return markup;
-      return `${markup} ${listNameKeywords(name, call ? primaryKeyword : secondaryKeyword).join(" ")} `;
+      const keywords = resemblesTerm ? [] : listNameKeywords(name, call ? primaryKeyword : secondaryKeyword);
+      return `${markup} ${[...exactKeywords, ...keywords].join(" ")} `;
     }
 
-    const prefix = prefixes[owner];
+    const prefix = memberPrefixes[owner];
     const keywords = [primaryKeyword(`${owner}.${name}`)];
     if (prefix) keywords.push(...listNameKeywords(prefix + name, primaryKeyword));
+    if (prefix === "") keywords.push(...exactKeywords);
     // Index a bare member name only if it's camel case, like `setTimer`. One like `timeout` is also an ordinary word.
     if (/[A-Z]/.test(name)) keywords.push(...listNameKeywords(name, prefix ? primaryKeyword : secondaryKeyword));
     const purposes = (queriesByMember[`${owner}.${name}`] ?? []).map(secondaryKeyword);

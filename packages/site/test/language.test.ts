@@ -119,6 +119,13 @@ describe("in lesson 01", () => {
     );
   });
 
+  it.each([
+    ["type A = ‸Vote;", `exercises/${id}/given/messages.ts Vote`],
+    ["declare const c: Coordinator; c.ctx.‸send;", "packages/harness/src/nodes/context.ts Context.send"],
+  ])("names the declaration behind %s as the API reference does", (code, declaration) => {
+    expect(queries.describe(...write(`\n${code}`))!.declarations).toContain(declaration);
+  });
+
   it("knows the matchers of a learner's tests", () => {
     const test = firstTest(root, id);
     const check = (text: string) =>

@@ -1,21 +1,23 @@
 /**
  * Type-checks and runs the examples of the API reference, straight from the doc comments and the entry page.
  *
- * An example that doesn't start with an import is the body of a node's class. Each example is loaded as a module, and
- * then whatever it defines is put to use: a class runs as a node, a cluster is explored, a property must hold in a
- * small commit protocol, and a requirement must pass on the warm-up's reference.
+ * An example that doesn't start with an import is the body of a requirement if it calls `expect`, and else of a node's
+ * class. Each example is loaded as a module, and then whatever it defines is put to use: a class runs as a node, a
+ * cluster is explored, a property must hold in a small commit protocol, and a requirement must pass on the reference
+ * of the exercise that its title names, or else of the warm-up.
  *
  * @module-tag thorough
  * @module-tag classes
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import "@workbook/grading";
+import { exerciseIds } from "@workbook/grading";
 import { type RequirementDefinition, receiveRequirements } from "@workbook/grading-core";
+import * as properties from "@workbook/properties";
 import { root } from "@workbook/workbook";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { exerciseId, runExport, runRequirement } from "./run-example.ts";
+import { runExport, runRequirement } from "./run-example.ts";
 
 interface Example {
   /** The file and the documented name: `harness/nodes/context send`. */
@@ -51,9 +53,38 @@ const examples: Example[] = [
   ...entryPage.map(([, title, text = ""]) => ({ name: `the entry page, ${title}`, text })),
 ];
 
-function toModule({ text }: Example): string {
-  const [, code = ""] = /```ts\n(.*)```/s.exec(text) ?? [];
+function exerciseOf({ text }: Example): string {
+  const [, number = "00"] = /^.* of exercise (\d\d)/.exec(text) ?? [];
+  return exerciseIds(root).find((id) => id.startsWith(number))!;
+}
+
+/** Imports the names that the code uses, and puts it into a requirement if it runs a search. */
+function completeRequirement(code: string, exercise: string): string {
+  const [, tool] = /await (\w+)\(/.exec(code) ?? [];
+  const used = new Set(code.replace(/".*?"|\/\/.*/g, "").match(/(?<![\w)]\.)\b\w+\b(?!:)/g));
+  const namesByModule = {
+    "@workbook/harness": ["sometimes", "eventually"],
+    "@workbook/simulator": ["calm", "uniform"],
+    "@workbook/properties": [...Object.keys(properties), "type ReadSagaEffect"],
+    "#given/cluster.ts": read(`exercises/${exercise}/given/cluster.ts`).match(/\w+(?= = defineCluster)/g) ?? [],
+    vitest: ["expect"],
+  };
+  const imports = Object.entries(namesByModule)
+    .map(
+      ([module, names]) =>
+        `import { ${names.filter((name) => used.has(name.replace("type ", "")))} } from "${module}";\n`,
+    )
+    .join("");
+
+  if (!tool) return imports + code;
+  return `${imports}import { requirement } from "@workbook/grading";
+    requirement("it holds", { id: "example", points: 1 }, async ({ ${tool} }) => {${code}});`;
+}
+
+function toModule(example: Example): string {
+  const [, code = ""] = /```ts\n(.*)```/s.exec(example.text) ?? [];
   if (code.startsWith("import ")) return code;
+  if (code.includes("expect(")) return completeRequirement(code, exerciseOf(example));
   return `import type { Context, NodeId, Plain } from "@workbook/harness";
     type Typed = { readonly type: string; readonly [field: string]: Plain };
     export class Example {
@@ -65,16 +96,17 @@ function toModule({ text }: Example): string {
 
 const folder = join(root, ".temp", `doc-examples-${process.pid}`);
 const fileOf = (example: Example) =>
-  join(folder, `${examples.indexOf(example)}-${example.name.replace(/\W+/g, "-")}.ts`);
+  join(folder, exerciseOf(example), `${examples.indexOf(example)}-${example.name.replace(/\W+/g, "-")}.ts`);
 
-// The folder is laid out like an exercise, with the reference in place of the learner's code.
+// Each folder is laid out like an exercise, with the reference in place of the learner's code.
 beforeAll(() => {
-  mkdirSync(folder, { recursive: true });
-  cpSync(join(root, "exercises", exerciseId, "given"), join(folder, "given"), { recursive: true });
-  cpSync(join(root, "solutions", exerciseId, "src"), join(folder, "src"), { recursive: true });
-  const imports = { "#given/*": "./given/*", "#submission/*": "./src/*" };
-  writeFileSync(join(folder, "package.json"), JSON.stringify({ type: "module", imports }));
-  const config = { extends: "../../tsconfig.base.json", compilerOptions: { types: ["node"] }, include: ["*.ts"] };
+  for (const id of new Set(examples.map(exerciseOf))) {
+    cpSync(join(root, "exercises", id, "given"), join(folder, id, "given"), { recursive: true });
+    cpSync(join(root, "solutions", id, "src"), join(folder, id, "src"), { recursive: true });
+    const imports = { "#given/*": "./given/*", "#submission/*": "./src/*" };
+    writeFileSync(join(folder, id, "package.json"), JSON.stringify({ type: "module", imports }));
+  }
+  const config = { extends: "../../tsconfig.base.json", compilerOptions: { types: ["node"] }, include: ["*/*.ts"] };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
   for (const example of examples) writeFileSync(fileOf(example), toModule(example));
 });
@@ -88,7 +120,8 @@ test("every member of the context and each main function has an example that use
     "harness/spec/cluster": ["defineCluster"],
     "harness/spec/property": shared,
     "grading-core/requirements/requirement": ["requirement"],
-    "grading-core/requirements/test-case": ["explore", "simulate"],
+    "grading-core/requirements/test-case": ["explore", "simulate", "fuzz", "outlast", "play", "survey", "examine"],
+    "grading-core/requirements/matchers": ["toHold", "toReach", "toBlock"],
     "checker/cluster": ["defineCluster"],
     "checker/properties": shared,
     "checker/explore": ["explore"],
@@ -118,5 +151,5 @@ test.for(examples.map((example) => [example.name, example] as const))("the examp
   receiveRequirements((definition) => requirements.push(definition));
   const exports: object = await import(fileOf(example));
   for (const value of Object.values(exports)) await runExport(value, example.text);
-  for (const requirement of requirements) await runRequirement(requirement);
+  for (const requirement of requirements) await runRequirement(requirement, exerciseOf(example));
 });

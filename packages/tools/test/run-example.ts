@@ -8,9 +8,6 @@ import { root } from "@workbook/workbook";
 import { expect } from "vitest";
 import { commit, commitNodes } from "./commit-cluster.ts";
 
-/** The exercise whose cluster the examples of requirements import. */
-export const exerciseId = "00-warm-up";
-
 type NodeClass = new (ctx: Context) => object;
 
 const toCluster = (nodes: Cluster["nodes"]): Cluster => ({ name: "example", params: null, nodes, inFlightCap: 20 });
@@ -54,9 +51,9 @@ async function runNode(Example: NodeClass, code: string): Promise<void> {
   expect([...unused]).toEqual([]);
 }
 
-export async function runRequirement({ title, options, body }: RequirementDefinition): Promise<void> {
+export async function runRequirement({ title, options, body }: RequirementDefinition, exercise: string): Promise<void> {
   const testCase: TestCase = {
-    exercise: exerciseId,
+    exercise,
     visibility: "public",
     title,
     options,

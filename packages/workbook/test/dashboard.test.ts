@@ -137,7 +137,7 @@ describe("the dashboard's main screen", () => {
       expect(screen()).not.toContain("15  ");
       const before = screen().length;
       await press("up");
-      expect(screen().slice(before)).toContain("› · 09");
+      expect(screen().slice(before)).toContain("› · 14");
       expect(screen().slice(before).split("\n")).toHaveLength(16);
       await press("q");
     } finally {

@@ -2,6 +2,7 @@
 
 /** The error that a check throws when it can't reach a verdict. It says nothing about whether the code is correct. */
 export class CannotCheckError extends Error {
+  /** Tells this error from a violation, where `instanceof` is unavailable. */
   override readonly name = "CannotCheckError";
   /** The reason, as a code that stays the same when the message changes. */
   readonly code:

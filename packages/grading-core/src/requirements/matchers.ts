@@ -87,15 +87,50 @@ function requireSearchResult(value: unknown): SearchResult {
   throw new Error("toHold, toReach and toBlock expect the result of explore or simulate; await it first");
 }
 
-/** The matchers as a test uses them. */
+/** What a requirement can assert about a search, as in `expect(result).toHold()`. They need no import. */
 export interface ExplorationMatchers<R> {
-  /** Passes if no property is violated and every `sometimes` is reached. */
+  /**
+   * Passes if no property is violated and every `sometimes` is reached.
+   *
+   * @example In a requirement of exercise 00
+   * ```ts
+   * const result = await explore(warmUp({ orders: 2 }), {
+   *   faults: { duplicates: 1 },
+   *   always: [noEffectTwice],
+   * });
+   * expect(result).toHold();
+   * ```
+   */
   toHold(): R;
-  /** Passes if the search reached this `sometimes` goal. */
+  /**
+   * Passes if the search reached this `sometimes` goal.
+   *
+   * @param goal the name of one of the search's `sometimes` goals
+   * @example In a requirement of exercise 01
+   * ```ts
+   * const commit = everybody(sometimes, "commit");
+   * const result = await explore(twoPhaseCommit({ votes: allYes(2) }), {
+   *   sometimes: [commit],
+   * });
+   * expect(result).toReach(commit.name);
+   * ```
+   */
   toReach(goal: string): R;
   /**
    * Passes if these nodes, in the cluster's order, wait forever in a nearest blocked state. The search must allow that
    * by `mayBlock`.
+   *
+   * @param nodes all those that wait
+   * @example In a requirement of exercise 02
+   * ```ts
+   * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
+   *   faults: { crashes: { coordinator: 1 }, restarts: 0 },
+   *   nonBlocking: "all",
+   *   mayBlock: nobodyCanAnswer(sometimes, ["p1"]),
+   * });
+   * expect(result).toHold();
+   * expect(result).toBlock(["p1"]);
+   * ```
    */
   toBlock(nodes: readonly string[]): R;
 }

@@ -1,7 +1,7 @@
 /**
- * Translates one-line properties into a monitor. A one-line property is a predicate on what the nodes have emitted and
- * decided, such as `({ emitted }) => emitted.length <= 1`. A monitor is what the model checker and the simulator work
- * with: a state machine that is fed each event of a run.
+ * A one-line property is a predicate on what the nodes have emitted and decided, such as
+ * `({ emitted }) => emitted.length <= 1`. It's translated into a monitor, which is what the model checker and the
+ * simulator work with: a state machine that is fed each event of a run.
  */
 import {
   type Always,
@@ -26,6 +26,12 @@ export interface Observations<T = unknown> {
   /**
    * Returns what the named node has emitted, in order.
    * @param node its key in the cluster's `nodes`
+   * @example
+   * ```ts
+   * import { always } from "@workbook/checker";
+   *
+   * export const once = always("one receipt", (seen) => seen.emittedBy("client").length <= 1);
+   * ```
    */
   emittedBy(node: string): readonly T[];
   /**

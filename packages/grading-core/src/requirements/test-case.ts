@@ -1,9 +1,9 @@
 /**
- * A test case is one requirement applied to one target. This file also defines the tools that a requirement's body can
- * call.
+ * The tools that a requirement's body can call, and all their options. A test case is one requirement applied to one
+ * target.
  */
 
-import type { Exploration, Survey } from "@workbook/explorer";
+import type { Bound, Exploration, Survey } from "@workbook/explorer";
 import type { Always, Cluster, Faults, Goal, Message, Plain, SearchResult, Violation } from "@workbook/harness";
 import type { Rng, Simulation } from "@workbook/simulator";
 import type { FunctionTest } from "../calls/function-test.ts";
@@ -41,32 +41,49 @@ export interface RequirementOptions {
  * `@workbook/harness`.
  */
 export interface StatedProperties {
-  /** Properties of any kind. */
+  /** Properties of any kind. Default: none. */
   readonly properties?: readonly (Property | Always | Goal)[];
-  /** Invariants. */
+  /** Invariants. Default: none. */
   readonly always?: readonly (Property | Always)[] | undefined;
-  /** Goals that some run must reach. */
+  /** Goals that some run must reach. Default: none. */
   readonly sometimes?: readonly (Property | Goal)[] | undefined;
-  /** Goals that must remain reachable. */
+  /** Goals that must remain reachable, which only `explore` checks. Default: none. */
   readonly possible?: readonly Goal[] | undefined;
-  /** Goals that every run must reach once the faults stop. */
+  /** Goals that every run must reach once the faults stop. Default: none. */
   readonly eventually?: readonly (Property | Goal)[] | undefined;
 }
 
 /** Options that also accept one-line properties. */
 type Stated<Options> = Omit<Options, keyof StatedProperties> & StatedProperties;
 
-interface StatedSearchOptions extends Stated<Omit<SearchOptions, "network" | "faults">> {
+/** The options of {@link RequirementTools.explore | explore}. */
+interface ExploreToolOptions extends Stated<Omit<SearchOptions, "network" | "faults">> {
   /** Default: `multiset`, which reorders messages freely, but loses or duplicates them only as `faults` allows. */
   readonly network?: SearchOptions["network"];
   /** The faults that may happen. Default: none, and as many `restarts` as `crashes`. */
   readonly faults?: Partial<Faults>;
+  /** Limits of the search. Default: this search's share of the requirement's work budget. */
+  readonly bound?: Bound;
 }
 
-interface StatedFuzzOptions extends Omit<FuzzOptions, "scenarios" | "draw"> {
-  readonly scenarios?: Readonly<Record<string, (rng: Rng) => Stated<FuzzCase>>>;
-  /** @deprecated Use `scenarios`. */
-  readonly draw?: (rng: Rng) => Stated<FuzzCase>;
+/** The options of {@link RequirementTools.simulate | simulate}. */
+interface SimulateToolOptions extends Stated<SimulationOptions> {}
+
+/** The options of {@link RequirementTools.outlast | outlast}. */
+interface OutlastToolOptions extends Stated<OutlastOptions> {}
+
+/** A generated cluster with its properties. Its network and fault settings default to those of the whole `fuzz`. */
+interface FuzzScenario extends Stated<FuzzCase> {}
+
+/** The options of {@link RequirementTools.fuzz | fuzz}. */
+interface FuzzToolOptions extends Omit<FuzzOptions, "scenarios" | "draw"> {
+  /**
+   * What to test, by name. The scenarios take turns, each generating one cluster, and a failure names its scenario. A
+   * `sometimes` goal must be reached in at least one run.
+   */
+  readonly scenarios?: Readonly<Record<string, (rng: Rng) => FuzzScenario>>;
+  /** @deprecated Use `scenarios`. @hidden */
+  readonly draw?: (rng: Rng) => FuzzScenario;
 }
 
 /**
@@ -78,8 +95,7 @@ export interface RequirementTools {
    * Checks the properties in every schedule of a cluster of the learner's nodes, within the fault budgets.
    *
    * @param cluster built by a definition in the exercise's `given/cluster.ts`
-   * @param options the network, the fault budgets and the properties; see
-   * {@link explorer/exploration!ExploreOptions | ExploreOptions}
+   * @param options the network, the fault budgets and the properties
    * @example
    * ```ts
    * import { requirement } from "@workbook/grading";
@@ -94,12 +110,22 @@ export interface RequirementTools {
    * });
    * ```
    */
-  explore(cluster: Cluster, options: StatedSearchOptions): Promise<Exploration>;
+  explore(cluster: Cluster, options: ExploreToolOptions): Promise<Exploration>;
   /**
    * Enumerates the global states of several clusters in failure-free runs, and checks them together.
    *
    * @param clusters the same protocol with different parameters, such as each combination of votes
    * @param options the monitor to run beside the nodes, and the check of the resulting state graph
+   * @example In a requirement of exercise 03
+   * ```ts
+   * const clusters = assignments(2).map((votes) => threePhaseCommit({ votes }));
+   * const result = await survey(clusters, {
+   *   network: "multiset",
+   *   watch: votesCast,
+   *   judge: noStateBesideBothOutcomes,
+   * });
+   * expect(result).toHold();
+   * ```
    */
   survey<S>(clusters: readonly Cluster[], options: SurveyTargetOptions<S>): Promise<Survey<S>>;
   /**
@@ -107,6 +133,19 @@ export interface RequirementTools {
    *
    * @param cluster has one node, which wraps the learner's function
    * @param options generates the questions, and judges the answers
+   * @example In a requirement of exercise 08
+   * ```ts
+   * const quorums = { commit: 2, abort: 2 };
+   * const result = await examine(analysis({}), {
+   *   about: "a side that knows the outcome",
+   *   questions: async () => [{ type: "classify", sides: [["committed"]], quorums }],
+   *   async judge([verdicts]) {
+   *     expect(verdicts).toEqual(["commit"]);
+   *     return undefined; // Or a run that shows the harm of a wrong answer.
+   *   },
+   * });
+   * expect(result).toHold();
+   * ```
    */
   examine(cluster: Cluster, options: ExamineOptions): Promise<Exploration>;
   /** Tests a function, and reports the smallest call that fails. @internal */
@@ -116,9 +155,7 @@ export interface RequirementTools {
    * to explore.
    *
    * @param cluster built by a definition in the exercise's `given/cluster.ts`
-   * @param options the seeds, the latency, the probabilities of faults and the properties; see {@link
-   * simulator/simulation!SimulateOptions
-   * | SimulateOptions}
+   * @param options the seeds, the latency, the probabilities of faults and the properties
    * @example
    * ```ts
    * import { requirement } from "@workbook/grading";
@@ -133,16 +170,30 @@ export interface RequirementTools {
    * });
    * ```
    */
-  simulate(cluster: Cluster, options: Stated<SimulationOptions>): Promise<Simulation>;
+  simulate(cluster: Cluster, options: SimulateToolOptions): Promise<Simulation>;
   /**
    * Fuzzes the learner's nodes: simulates many generated clusters, small and large, under every kind of fault.
    *
    * @param options `clusters` is how many to generate, and `scenarios` has named functions that each generate a cluster
    * with its properties
+   * @example In a requirement of exercise 00
+   * ```ts
+   * const result = await fuzz({
+   *   clusters: 4,
+   *   faults: { ...calm, drop: 0.2, duplicate: 0.2 },
+   *   scenarios: {
+   *     "up to ten orders": (rng) => ({
+   *       cluster: warmUp({ orders: 1 + rng.below(10) }),
+   *       always: [noEffectTwice],
+   *     }),
+   *   },
+   * });
+   * expect(result).toHold();
+   * ```
    */
-  fuzz(options: StatedFuzzOptions): Promise<Simulation>;
+  fuzz(options: FuzzToolOptions): Promise<Simulation>;
   /** @deprecated Use `fuzz`. @hidden */
-  storm(options: StatedFuzzOptions): Promise<Simulation>;
+  storm(options: FuzzToolOptions): Promise<Simulation>;
   /**
    * Checks that the learner's nodes never give up, and never rely on time. It loses messages on each link, and crashes
    * and pauses each node, for longer than any number or duration in their code. Then the `eventually` goals must be
@@ -164,8 +215,20 @@ export interface RequirementTools {
    *   expect(await outlast(warmUp({ orders: 1 }), { properties: [receipt], exempt })).toHold();
    * });
    * ```
+   * @example Repeating a refusal, in a requirement of exercise 14
+   * ```ts
+   * // While the bank is paused, the receiver answers each retry with `conflict`.
+   * const cluster = conversation({ says: "charge k 4200", bank: "forgetful", declines: 0 });
+   * const reason = "This requirement is about a slow bank.";
+   * const result = await outlast(cluster, {
+   *   refusals: ["conflict"],
+   *   exempt: { drops: reason, duplicates: reason, crashes: reason },
+   *   eventually: [effect(eventually, "the last reply", "client", { type: "done" })],
+   * });
+   * expect(result).toHold();
+   * ```
    */
-  outlast(cluster: Cluster, options: Stated<OutlastOptions>): Promise<Simulation>;
+  outlast(cluster: Cluster, options: OutlastToolOptions): Promise<Simulation>;
   /**
    * Plays one schedule on a cluster of the learner's nodes, and keeps the run for a diagram. Only the script drops or
    * duplicates messages.
@@ -196,12 +259,18 @@ export interface RequirementTools {
 
 /** A requirement's body runs searches, and asserts on their results with `expect(…).toHold()`. */
 // biome-ignore lint/suspicious/noConfusingVoidType: most bodies are a `Promise<void>`, which `undefined` wouldn't accept
-export type RequirementBody = (tools: RequirementTools) => Promise<void | { readonly debrief: Debrief }>;
+export type RequirementBody = (tools: RequirementTools) => Promise<void | {
+  /** A table for a passing grade to show. */
+  readonly debrief: Debrief;
+}>;
 
 /** A table that a requirement can return. A passing grade shows it. @inline */
 export interface Debrief {
+  /** The sentence above the table. */
   readonly caption: string;
+  /** The headings. */
   readonly columns: readonly string[];
+  /** The cells, row by row. */
   readonly rows: readonly (readonly string[])[];
 }
 

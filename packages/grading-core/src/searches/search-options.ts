@@ -21,6 +21,7 @@ export type SimulationOptions = Omit<SimulateOptions, GraderOptions | "shrinks">
 export interface FuzzCase
   extends Partial<SimulationConfig>,
     Pick<SimulateOptions, "always" | "sometimes" | "eventually"> {
+  /** Built by a definition in the exercise's `given/cluster.ts`. */
   readonly cluster: Cluster;
 }
 
@@ -28,10 +29,14 @@ export interface FuzzCase
 export interface FuzzOptions extends Partial<SimulationConfig> {
   /** The number of clusters. The first ones are small. */
   readonly clusters: number;
+  /** The latency of each message. Default: `logNormal(10, 300)`. */
+  readonly latency?: SimulationConfig["latency"];
   /**
-   * What to test, by name. The scenarios take turns, each generating one cluster, and a failure names its scenario. A
-   * `sometimes` goal must be reached in at least one run.
+   * The faults that may happen until `faultsMs`. Default: `crash` 0.03, `drop` and `duplicate` 0.1, `partition` 0.01,
+   * `slow` 0.2, and an `outage` of `exponential(500)`.
    */
+  readonly faults?: SimulationConfig["faults"];
+  /** What to test, by name. */
   readonly scenarios?: Readonly<Record<string, (rng: Rng) => FuzzCase>>;
   /**
    * A single scenario without a name.
@@ -48,7 +53,7 @@ export type Exemption = string | Readonly<Record<string, string>>;
 
 /** What must hold however long a fault lasts, and the faults that the exercise's rules don't allow. */
 export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventually"> {
-  /** Every fault is tried everywhere, except for these. */
+  /** Every fault is tried everywhere, except for these. Default: none. */
   readonly exempt?: {
     /** The links that lose no messages. */
     readonly drops?: Exemption;
@@ -61,11 +66,11 @@ export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventu
     /** The nodes that never pause. */
     readonly pauses?: Exemption;
   };
-  /** The nodes that never restart after a crash. At most one of them crashes in a run. */
+  /** The nodes that never restart after a crash. At most one of them crashes in a run. Default: none. */
   readonly staysDown?: readonly NodeId[];
   /**
    * The types of the replies that mean "try again later". If a fault causes such replies, it lasts until there have
-   * been more of them than any retry limit in the code.
+   * been more of them than any retry limit in the code. The reference solution must meet such a fault. Default: none.
    */
   readonly refusals?: readonly string[];
 }

@@ -259,8 +259,11 @@ export function decisions(view: ClusterView): {
   return view.nodes.flatMap(({ id, decision }) => (decision ? [{ id, decision }] : []));
 }
 
+/** Says what is wrong in a monitor's state. It returns `false` or `undefined` if all is well. */
 type Check<S> = (state: S) => Diagnosis | string | false | undefined;
+/** Returns true if the goal is reached in a monitor's state. */
 type GoalPredicate<S> = (state: S) => boolean;
+/** Says what hasn't happened, in a state that misses the goal. */
 type DescribeMissing<S> = (state: S) => Diagnosis | string | undefined;
 
 function toMessage<Other>(result: Diagnosis | Other): string | Other {

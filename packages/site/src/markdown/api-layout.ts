@@ -1,19 +1,20 @@
 /**
- * Marks up the API reference for the theme: the tables whose descriptions get a line of their own, and the headings of
- * the outline.
+ * Marks up the API reference for the theme: the tables whose descriptions get a line of their own, the headings of
+ * the outline, and the links to source files.
  */
 
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { MarkdownRenderer } from "vitepress";
-import { type PageEnv, sourceOf, type Tokens } from "./links.ts";
+import { type PageEnv, sourceOf, type Tokens, wrapInLink } from "./links.ts";
 
 /** The first column's title in a table of properties or parameters. */
 const memberTitles = new Set(["Property", "Name", "Parameter", "Type Parameter"]);
 /** What TypeDoc prints for a member without a default. */
 const noDefaults = new Set(["-", "`undefined`"]);
 
-export function layOutReference(md: MarkdownRenderer, root: string): void {
-  md.core.ruler.push("reference-layout", ({ env, tokens }) => {
+export function layOutReference(md: MarkdownRenderer, root: string, repositoryUrl: string | undefined): void {
+  md.core.ruler.push("reference-layout", (state) => {
+    const { env, tokens } = state;
     if (!sourceOf(env as PageEnv, root).startsWith("docs/api/")) return;
 
     for (const [index, token] of tokens.entries()) {
@@ -21,8 +22,19 @@ export function layOutReference(md: MarkdownRenderer, root: string): void {
       // VitePress leaves a heading with this class out of the outline, along with the headings below it.
       const isSubsection = token.type === "heading_open" && token.tag === "h4";
       if (isSubsection && !hasMemberHeadings(tokens, index)) token.attrJoin("class", "ignore-header");
+
+      const namesSource = tokens[index - 1]?.attrGet("class") === "source";
+      if (!namesSource || !token.children || repositoryUrl === undefined) continue;
+      token.children = token.children.flatMap((child) =>
+        child.type === "code_inline" ? wrapInLink(state, child, toSourceUrl(repositoryUrl, child.content)) : child,
+      );
     }
   });
+}
+
+/** A file's page on GitHub or GitLab. */
+function toSourceUrl(repositoryUrl: string, path: string): string {
+  return `${repositoryUrl.replace(/(\.git)?\/?$/, "")}/blob/HEAD/${encodeURI(path)}`;
 }
 
 /**

@@ -1,14 +1,14 @@
-/** Links harness names in lessons to the API reference, and the reference back to the lessons that use them. */
+/** Links names in lessons and guides to the API reference, and the reference back to the lessons that use them. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { exerciseIds, readExercise } from "@workbook/grading";
 import type { MarkdownRenderer } from "vitepress";
+import { type Entry, listImports } from "../typedoc/entries.ts";
+import { findGuideLinks, memberPrefixes } from "./guide-links.ts";
 import { createToken, mapOutsideLinks, type PageEnv, type State, sourceOf, type Tokens, wrapInLink } from "./links.ts";
 
 const harnessPages = "docs/api/harness";
-/** The prefix with which lessons write the members of these interfaces. */
-const prefixes: Readonly<Record<string, string>> = { Context: "ctx.", Log: "ctx.log." };
 
 interface Lesson {
   readonly number: string;
@@ -25,17 +25,29 @@ interface Use {
 /** Keyed by the name as lessons write it: `ctx.log.force`. */
 type Uses = ReadonlyMap<string, Use>;
 
-/**
- * Links the first mention of each name in a lesson to the reference, and lists in the reference the lessons that use
- * the name.
- */
-export function linkApiNames(md: MarkdownRenderer, root: string): void {
+/** Links the first mention of each name on a page, and lists in the reference the lessons that use the name. */
+export function linkApiNames(md: MarkdownRenderer, root: string, entries: readonly Entry[]): void {
   const uses = findUses(root);
+  const lessonLinks = new Map(Array.from(uses, ([name, { file }]) => [name, `/api/harness/${file}#${anchorOf(name)}`]));
+
   md.core.ruler.push("interface-links", (state) => {
     const page = sourceOf(state.env as PageEnv, root);
+    const [, exercise] = /^(exercises\/\d\d-[^/]+)\/README\.md$/.exec(page) ?? [];
     if (page.startsWith(`${harnessPages}/`)) state.tokens = addBacklinks(state, basename(page), uses);
-    else if (/^exercises\/[^/]+\/README\.md$/.test(page)) linkMentions(state, uses);
+    else linkMentions(state, exercise ? lessonLinks : findGuideLinks(page, state.src, entries));
+    if (exercise && !state.inlineMode) linkExercisePage(state, exercise);
   });
+}
+
+/** Ends a lesson's first section, usually "Your task", with a link to the exercise's page of the reference. */
+function linkExercisePage({ tokens, md }: State, exercise: string): void {
+  const [, next] = tokens.filter(({ type, tag }) => type === "heading_open" && tag === "h2");
+  let end = next ? tokens.indexOf(next) : tokens.length;
+  // An earlier anchor of the next section stays beside its heading.
+  if (/^(<a id="[^"]*"><\/a>\s*)+$/.test(tokens[end - 2]?.content ?? "")) end -= 3;
+
+  const text = `[This exercise's API](/api/${exercise}.md) lists what you implement and what is provided.`;
+  tokens.splice(end, 0, ...md.parse(text, {}));
 }
 
 /**
@@ -67,10 +79,8 @@ function readHarnessImports(folder: string): string[] {
   );
   return files
     .filter((file) => file.endsWith(".ts"))
-    .flatMap((file) => [
-      ...readFileSync(file, "utf8").matchAll(/import (?:type )?\{([^}]*)\} from "@workbook\/harness"/g),
-    ])
-    .flatMap(([, names = ""]) => names.split(",").map((name) => name.replace(/^\s*type /, "").trim()));
+    .flatMap((file) => listImports(readFileSync(file, "utf8")))
+    .flatMap(({ module, name }) => (module === "harness" ? name : []));
 }
 
 /** Yields each name in the form that lessons use, such as `ctx.send` for `Context.send()`, with its page. */
@@ -85,7 +95,8 @@ function* listDocumentedNames(folder: string): Generator<[name: string, file: st
   )) {
     owner = type ?? owner;
     // Lessons use `ctx.log` through its members.
-    if (member && member !== "log" && prefixes[owner] !== undefined) yield [prefixes[owner] + member, "context.md"];
+    if (member && member !== "log" && memberPrefixes[owner] !== undefined)
+      yield [memberPrefixes[owner] + member, "context.md"];
   }
 }
 
@@ -94,17 +105,17 @@ function anchorOf(name: string): string {
 }
 
 /** Links the first mention of each name, unless it is in a link already. */
-function linkMentions(state: State, uses: Uses): void {
+function linkMentions(state: State, urls: ReadonlyMap<string, string>): void {
   const linkedNames = new Set<string>();
-  for (const token of state.tokens) {
-    if (!token.children) continue;
+  for (const [index, token] of state.tokens.entries()) {
+    if (!token.children || state.tokens[index - 1]?.type === "heading_open") continue;
     token.children = mapOutsideLinks(token.children, (child) => {
       const name = child.type === "code_inline" ? parseMention(child.content) : undefined;
-      const use = name === undefined ? undefined : uses.get(name);
-      if (name === undefined || !use || linkedNames.has(name)) return [child];
+      const url = name === undefined ? undefined : urls.get(name);
+      if (name === undefined || !url || linkedNames.has(name)) return [child];
 
       linkedNames.add(name);
-      return wrapInLink(state, child, `/api/harness/${use.file}#${anchorOf(name)}`);
+      return wrapInLink(state, child, url);
     });
   }
 }
@@ -120,7 +131,7 @@ function addBacklinks(state: State, file: string, uses: Uses): Tokens {
   return state.tokens.flatMap((token, index, tokens) => {
     if (token.type === "heading_close" && token.tag === "h3") owner = headingBefore(tokens, index);
 
-    const prefix = token.tag === "h3" ? "" : token.tag === "h5" ? prefixes[owner] : undefined;
+    const prefix = token.tag === "h3" ? "" : token.tag === "h5" ? memberPrefixes[owner] : undefined;
     if (prefix === undefined || !token.type.startsWith("heading_")) return [token];
 
     const name = prefix + headingBefore(tokens, token.type === "heading_open" ? index + 2 : index);

@@ -7,26 +7,19 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 const packages = new URL("../../../", import.meta.url);
 const engines = "For engines: the programs that check";
 
-/**
- * The audiences in display order. `pages` maps a page to the names on it that are for this audience; an empty list
- * means all.
- */
+/** The audiences in display order. Each has its names with their packages, as in `harness Context`. */
 export const audiences = [
-  { title: "For learners", pages: new Map() },
-  { title: "For checking your own protocol", pages: new Map() },
-  { title: "For authors of exercises", pages: new Map() },
-  { title: engines, pages: new Map() },
-  { title: "Earlier names, which keep working", pages: new Map() },
+  { title: "For learners", names: new Set() },
+  { title: "For checking your own protocol", names: new Set() },
+  { title: "For authors of exercises", names: new Set() },
+  { title: engines, names: new Set() },
+  { title: "Earlier names, which keep working", names: new Set() },
 ];
 /** The groups that the entry page leads to. */
 const publicAudiences = audiences.slice(0, 3);
 
 for (const name of readdirSync(packages))
-  for (const { title, file, names } of parseExports(name)) {
-    const { pages } = findAudience(title, name);
-    const page = toPagePath(`${name}/${file}`);
-    pages.set(page, [...(pages.get(page) ?? []), ...names]);
-  }
+  for (const [title, exported] of parseExports(name)) findAudience(title, name).names.add(`${name} ${exported}`);
 
 /**
  * Drops the subfolder from the paths of four packages: `harness/nodes/context` becomes `harness/context`, the URL that
@@ -36,30 +29,18 @@ export function toPagePath(path) {
   return path.replace(/(^|\/)(harness|diagram|explorer|grading-core)\/(?!board\/)\w+\//, "$1$2/");
 }
 
-/**
- * Parses a package's exports by group and file. Ungrouped exports are for engines. A re-exported package's files get
- * its name as their folder.
- */
-function parseExports(name) {
+/** Yields a package's exports, each with the title of its group. */
+function* parseExports(name) {
   const index = new URL(`${name}/src/index.ts`, packages);
-  if (!existsSync(index)) return [];
+  if (!existsSync(index)) return;
 
   let title = engines;
-  const parts =
-    /^\/\/ (?<comment>.+)\.$|^export (?:type )?(?:\*|\{(?<list>[^}]*)\}) from "(?:@workbook\/(?<other>.+)|\.\/(?<file>.+?)(?:\/index)?\.ts)";$/gm;
-
-  return [...readFileSync(index, "utf8").matchAll(parts)].flatMap(({ groups: { comment, list, other, file } }) => {
+  for (const [, comment, list] of readFileSync(index, "utf8").matchAll(
+    /^\/\/ (.+)\.$|^export (?:type )?\{([^}]*)\}/gm,
+  )) {
     title = comment ?? title;
-    const names = list?.match(/\w+(?=\s*(?:,|$))/g) ?? [];
-    if (other === undefined) return file === undefined ? [] : [{ title, file, names }];
-
-    const reExports = parseExports(other).map((entry) => ({
-      title,
-      file: `${other}/${entry.file}`,
-      names: entry.names.filter((one) => names.includes(one)),
-    }));
-    return reExports.filter((entry) => entry.names.length > 0);
-  });
+    for (const exported of list?.match(/\w+(?=\s*(?:,|$))/g) ?? []) yield [title, exported];
+  }
 }
 
 /** A title that names particular engines, such as "For the grader", belongs to the engines' group. */
@@ -72,14 +53,13 @@ function findAudience(title, name) {
   return group;
 }
 
-/** The items on a page that are for an audience. Ungrouped items are for engines. */
-export function itemsFor({ title, pages }, { name, children }) {
-  const isListed = audiences.some((audience) => audience.pages.has(name));
-  const names = isListed ? pages.get(name) : title === engines ? [] : undefined;
-  return names ? children.filter((item) => names.length === 0 || names.includes(item.name)) : [];
+/** Ungrouped items are for engines. */
+export function audienceOf({ name, parent }) {
+  const key = `${parent.name.split("/")[0]} ${name}`;
+  return audiences.find(({ names }) => names.has(key)) ?? findAudience(engines);
 }
 
 /** False for the engine's internals. */
 export function isPublic(item) {
-  return publicAudiences.some((audience) => itemsFor(audience, item.parent).includes(item));
+  return publicAudiences.includes(audienceOf(item));
 }

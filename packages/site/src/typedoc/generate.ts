@@ -15,13 +15,18 @@ export function readStamp(root: string): string | undefined {
 
 /** Hashes the files that TypeDoc reads, by content, so that a reference from turbo's cache is valid in any clone. */
 export function fingerprintSources(root: string): string {
+  const exercises = readdirSync(join(root, "exercises"))
+    .filter((name) => /^\d\d-/.test(name))
+    .map((name) => join(root, "exercises", name));
   const folders = readdirSync(join(root, "packages"))
     .filter((name) => name !== "test-kit" && name !== "tools")
     .map((name) => join(root, "packages", name, name === "site" ? "src/typedoc" : "src"))
+    .concat(exercises.flatMap((exercise) => [join(exercise, "given"), join(exercise, "starter")]))
     .filter((folder) => existsSync(folder));
 
   const files = [
     ...["docs/typedoc.json", "docs/tsconfig.api.json", "package-lock.json"].map((path) => join(root, path)),
+    ...exercises.map((exercise) => join(exercise, "exercise.json")).filter((file) => existsSync(file)),
     ...folders.flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)),
     ),

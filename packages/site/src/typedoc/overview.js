@@ -2,7 +2,9 @@
  * Renders a package's overview page: its sub-pages grouped by audience, each with a summary and the names that this
  * audience needs.
  */
-import { audiences, itemsFor } from "./audiences.js";
+import { audienceOf, audiences } from "./audiences.js";
+import { reExports } from "./origins.js";
+import { isExercisePage, unexportedItems } from "./typed.js";
 
 /** Empty for a page without sub-pages. */
 export function renderOverview(theme, pages) {
@@ -18,12 +20,26 @@ export function renderOverview(theme, pages) {
       );
       return `## ${audience.title}\n\n| Page | Contents |\n| --- | --- |\n${rows.join("\n")}`;
     })
+    .concat(renderReExports(theme))
     .join("\n\n");
+}
+
+function itemsFor(audience, { children }) {
+  return children.filter((item) => audienceOf(item) === audience && !unexportedItems.has(item));
+}
+
+function renderReExports(theme) {
+  const own = reExports.filter(({ module }) => module === theme.page.model.name);
+  const links = own.map(({ name, target }) => renderLink(theme, target, name));
+  return links.length > 0 ? `This package also exports ${links.join(", ")}.` : [];
 }
 
 export function renderBreadcrumbs(theme, packages) {
   const { model, project } = theme.page;
   if (model === project) return "";
+  if (isExercisePage(model))
+    return `${renderLink(theme, project, "API reference")} / ${model.name} · import from \`#given/…\``;
+
   const parent = [...packages.keys()].find((module) => packages.get(module).includes(model));
   const steps = [
     renderLink(theme, project, "API reference"),

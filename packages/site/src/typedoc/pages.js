@@ -9,13 +9,16 @@ import {
   MinimalSourceFile,
   ReflectionGroup,
   ReflectionKind,
+  Renderer,
   TypeScript as ts,
 } from "typedoc";
 import { MarkdownPageEvent } from "typedoc-plugin-markdown";
-import { audiences, isPublic, itemsFor, toPagePath } from "./audiences.js";
+import { audienceOf, audiences, isPublic, toPagePath } from "./audiences.js";
+import { recordOrigins, root, sourceOf, writeEntries } from "./origins.js";
 import { movedAnchors, renderBreadcrumbs, renderOverview } from "./overview.js";
 import { ReferenceTheme } from "./theme.js";
 import titles from "./titles.json" with { type: "json" };
+import { collectReaderItems, isExercisePage, readTitle, searchableItems, sections } from "./typed.js";
 import { validateComments } from "./validation.js";
 
 /** These items come first on their pages, followed by the others that learners need, and then the rest. */
@@ -31,21 +34,24 @@ const pinnedItems = [
 ];
 const rankOf = (item) => {
   if (pinnedItems.includes(item.name)) return 2;
-  const isForLearners = itemsFor(audiences[0], item.parent).includes(item);
+  const isForLearners = audienceOf(item) === audiences[0];
   return isForLearners ? 1 : 0;
 };
+const isSearchable = (item) => searchableItems.has(item);
 
 /** Called by TypeDoc. @param {import("typedoc").Application} app */
 export function load(app) {
   keepTypeAliases(app.converter);
+  // The priority puts it before TypeDoc removes internal members, which the added types have too.
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, addReaderItems, 1000);
 
   /** The pages of each package. */
   const packages = new Map();
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, (context) => {
     for (const module of context.project.getReflectionsByKind(ReflectionKind.Module)) {
-      module.name = module.name.replace("/src", "");
-      removeHiddenExports(context, module);
-      packages.set(module, splitPackage(context, module));
+      if (!isExercisePage(module)) removeHiddenExports(context, module);
+      recordOrigins(context, module);
+      if (!isExercisePage(module)) packages.set(module, splitPackage(context, module));
     }
   });
 
@@ -58,9 +64,25 @@ export function load(app) {
   app.renderer.markdownHooks.on("content.end", (theme) => renderOverview(theme, packages.get(theme.page.model) ?? []));
   app.renderer.on(MarkdownPageEvent.END, (page) => {
     page.contents = renderFrontMatter(app.renderer.router, page.model, packages) + page.contents;
-    if (page.model.isProject()) page.contents = finishEntryPage(page.contents);
+    page.contents = linkGuides(page);
+    if (packages.has(page.model)) page.contents = page.contents.replace(/^## See$/m, "## What to read next");
+    if (page.model.isProject()) page.contents = finishEntryPage(page);
     else page.contents = page.contents.replace(/^# .*/m, (heading) => renderTitle(page.model) ?? heading);
   });
+  app.renderer.on(Renderer.EVENT_END, ({ outputDirectory }) => writeEntries(app.renderer.router, outputDirectory));
+}
+
+function addReaderItems(context) {
+  const modules = context.project.children;
+  for (const module of modules) module.name = module.name.replace("/src", "");
+
+  const scope = context.withScope(context.project);
+  scope.setActiveProgram(context.programs[0]);
+  const publicItems = modules.flatMap(({ children }) => children.filter(isPublic));
+  collectReaderItems(
+    scope,
+    publicItems.map((item) => (item.isReference() ? item.getTargetReflectionDeep() : item)),
+  );
 }
 
 /**
@@ -119,10 +141,6 @@ function splitPackage(context, module) {
   return [...pages.values()];
 }
 
-function sourceOf(scope, reflection) {
-  return scope.getSymbolFromReflection(reflection).declarations[0].getSourceFile();
-}
-
 function createPage(scope, file, name) {
   const symbol = scope.checker.getSymbolAtLocation(file);
   const page = scope.createDeclarationReflection(ReflectionKind.Module, symbol, undefined, name);
@@ -160,6 +178,7 @@ function sortGroups(project, packages) {
     const maxRank = ({ children }) => Math.max(...children.map(rankOf));
     for (const { children } of module.groups) children.sort((a, b) => rankOf(b) - rankOf(a));
     module.groups.sort((a, b) => maxRank(b) - maxRank(a));
+    if (isExercisePage(module)) module.groups.sort((a, b) => sections.indexOf(a.title) - sections.indexOf(b.title));
     if (!packages.has(module)) moveInternalsLast(module);
   }
 
@@ -170,10 +189,10 @@ function sortGroups(project, packages) {
 /** On a page that also has public items, the internals get a last section, which search leaves out. */
 function moveInternalsLast(page) {
   const internals = new ReflectionGroup("Engine internals", page);
-  if (page.children.some(isPublic))
+  if (page.children?.some(isSearchable))
     for (const group of page.groups) {
-      internals.children.push(...group.children.filter((item) => !isPublic(item)));
-      group.children = group.children.filter(isPublic);
+      internals.children.push(...group.children.filter((item) => !isSearchable(item)));
+      group.children = group.children.filter(isSearchable);
     }
   page.groups = [...page.groups, internals].filter(({ children }) => children.length > 0);
 
@@ -187,20 +206,29 @@ function moveInternalsLast(page) {
  * The heading of a public page of the three APIs: its entry in titles.json, or else its file's name in words. Other
  * pages keep their path as their title, and the anchor is made from the path either way.
  */
-function renderTitle({ name, children = [] }) {
+function renderTitle(page) {
+  if (isExercisePage(page)) return `# API of ${readTitle(root, page)}`;
+
+  const { name, children = [] } = page;
   const [, file] = /^(?:harness|checker|grading|properties)\/(?:.*\/)?(.+)$/.exec(name) ?? [];
   const words =
-    file && children.some(isPublic) ? file[0].toUpperCase() + file.slice(1).replaceAll("-", " ") : undefined;
+    file && children.some(isSearchable) ? file[0].toUpperCase() + file.slice(1).replaceAll("-", " ") : undefined;
   const title = titles[name] ?? words;
   return title && `# ${title} {#${name.replaceAll("/", "-")}}`;
 }
 
 /**
- * Collapses the table of all packages. A learner's edition has no HACKING.md, which TypeDoc rejects in a relative link
- * and VitePress in an absolute one, so that link is made relative here.
+ * A learner's edition lacks some guides, which TypeDoc rejects in a relative link and VitePress in an absolute one. So
+ * comments link to `/docs/…`, and that is made relative here.
  */
-function finishEntryPage(contents) {
-  const text = contents.replace("](/hacking#", "](../HACKING.md#");
+function linkGuides({ contents, url }) {
+  return contents.replaceAll("](/docs/", `](${"../".repeat(url.split("/").length)}`);
+}
+
+/** Lists the exercises, and collapses the table of all packages. */
+function finishEntryPage({ contents, model }) {
+  const links = model.children.filter(isExercisePage).map((page) => `- [${readTitle(root, page)}](${page.name}.md)\n`);
+  const text = contents.replace("## Engine internals", (heading) => `${links.join("")}\n${heading}`);
   return `${text.replace("## Modules\n", '<details id="modules"><summary>All packages</summary>\n')}\n</details>\n`;
 }
 
@@ -213,6 +241,6 @@ function renderFrontMatter(router, model, packages) {
   if (!model.kindOf(ReflectionKind.Module)) return "";
   const pages = packages.get(model);
   const fields = pages ? `moved: ${JSON.stringify(movedAnchors(router, pages))}` : "prev: false\nnext: false";
-  const isSearchable = !pages && model.children.some(isPublic);
-  return `---\n${fields}\noutline: [2, 5]\nsearch: ${isSearchable}\n---\n\n`;
+  const isIndexed = !pages && model.children.some(isSearchable);
+  return `---\n${fields}\noutline: [2, 5]\nsearch: ${isIndexed}\n---\n\n`;
 }

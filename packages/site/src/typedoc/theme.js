@@ -1,6 +1,7 @@
 /** A TypeDoc theme with compact signatures: types are linked, and tables appear only where they add something. */
 import { ReflectionKind } from "typedoc";
 import { MarkdownTheme, MarkdownThemeContext } from "typedoc-plugin-markdown";
+import { renderSource } from "./origins.js";
 import { findDiscriminant, listMembers } from "./unions.js";
 
 export class ReferenceTheme extends MarkdownTheme {
@@ -13,9 +14,13 @@ class ReferenceContext extends MarkdownThemeContext {
   constructor(...options) {
     super(...options);
     const { declarationTitle, propertiesTable, signature, signatureTitle, typeDeclarationContainer } = this.partials;
-    const { memberContainer } = this.partials;
+    const { inheritance, memberContainer, memberTitle } = this.partials;
     Object.assign(this.partials, {
-      memberContainer: (model, options) => this.renderOwnAnchor(model) + memberContainer(model, options),
+      memberContainer: (model, options) =>
+        this.renderOwnAnchor(model) + memberContainer(model, options).replace(/$/m, renderSource(model)),
+      memberTitle: (model) => memberTitle(model).replace("`abstract` ", ""),
+      // Every handler of a node would say that it implements its namesake.
+      inheritance: (model, options) => (model.implementationOf ? "" : inheritance(model, options)),
       declarationTitle: (model) => collapseObjects(declarationTitle(model)),
       signatureTitle: (model, options) => collapseObjects(signatureTitle(model, options)),
 

@@ -5,13 +5,16 @@
  */
 import { ReflectionKind } from "typedoc";
 import { isPublic } from "./audiences.js";
+import { listMissingTypes } from "./typed.js";
 import { listMembers } from "./unions.js";
 
 /** Logs a warning for each gap, which fails the build. */
 export function validateComments(project, logger) {
+  for (const gap of new Set(listMissingTypes())) logger.validationWarning(gap);
+
   const pages = project.getReflectionsByKind(ReflectionKind.Module);
   for (const { name, children } of pages.filter((page) => page.children?.some(isPublic)))
-    for (const item of children.filter((child) => !child.kindOf(ReflectionKind.Reference))) {
+    for (const item of children) {
       const gaps = [...(isPublic(item) ? findGaps(item) : []), ...findPropertyGaps(item, item.name)];
       for (const gap of new Set(gaps)) logger.validationWarning(`${name}: ${gap}`);
     }

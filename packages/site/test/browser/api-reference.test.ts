@@ -95,6 +95,26 @@ describe("the API reference", () => {
     expect(readPage(`/api/${path}.html`)).toContain(description);
   });
 
+  it("has a page for an exercise, with its messages, helpers and classes, and without its clusters", () => {
+    const path = "/api/exercises/13-saga-orchestration.html";
+    expect(readPage("/exercises/13-saga-orchestration/index.html")).toContain(`href="${path}"`);
+    expect(readPage(path)).toMatch(/id="deadletter".*given\/messages\.ts.*id="maxattempts".*id="orchestrator"/s);
+    expect(readPage(path)).not.toMatch(/given\/cluster\.ts|solutions\/|orchestration\/grading/);
+  });
+
+  it("lists a tool's inherited options with their defaults, and none that the grader sets", () => {
+    const html = readPage("/api/grading/grading-core/test-case.html");
+    expect(/<h3 id="fuzztooloptions".*?<\/table>/s.exec(html)?.[0]).toMatch(/healingMs.*Default: 60,000/s);
+    expect(html).not.toContain("property-executor");
+  });
+
+  it.each([
+    ["/checker-reference.html", "/api/checker/explore.html#explore"],
+    ["/instructors/exercise-reference.html", "/api/grading/grading-core/test-case.html#explore"],
+  ])("links the guide %s to the explore that it means", (guide, url) => {
+    expect(readPage(guide)).toContain(`href="${url}"`);
+  });
+
   it("keeps internals at their URLs, and out of search", async () => {
     expect(readPage("/api/harness/cluster.html")).toMatch(/id="engine-internals".*id="describecluster"/s);
     const { page } = await watchedPage(browser);

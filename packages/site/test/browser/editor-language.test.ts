@@ -60,6 +60,7 @@ it("reports a type error, describes a name, completes, and imports", async () =>
     .last()
     .hover();
   await shown(bench.locator(".cm-tooltip-hover", { hasText: "type NodeId = string" }));
+  expect(await bench.locator(".cm-tooltip-hover a").getAttribute("href")).toBe("/api/harness/plain.html#nodeid");
   await keep(page, "editor-hover");
   expect(await findA11yViolations(page)).toEqual([]);
 

@@ -65,6 +65,15 @@ const apiNames = {
   requirement: "requirement",
   Context: "context",
   NodeId: "nodeid",
+  Vote: "vote",
+  toHold: "tohold",
+  fuzz: "fuzz",
+  outlast: "outlast",
+  Observations: "observations",
+  emittedBy: "emittedby",
+  agreement: "agreement",
+  OutlastToolOptions: "outlasttooloptions",
+  pauseMs: "pausems",
   setTim: "settimer",
   settim: "settimer",
   "ctx.setT": "settimer",
@@ -128,6 +137,19 @@ describe("the search", () => {
     const urls = await search(query);
     await page.evaluate(() => history.replaceState(null, "", "/course.html"));
     expect(urls.slice(0, 3).join(" ")).toMatch(entry);
+  });
+
+  it.each([
+    ["Vote", "02-coordinator-recovery"],
+    ["Vote", "21-replicated-commit"],
+    ["Value", "10-paxos-commit"],
+    ["Service", "15-checkout-saga"],
+  ])("for %j from the lesson %s ranks that exercise's entry first", async (name, id) => {
+    await search("");
+    await page.evaluate((path) => history.replaceState(null, "", path), `/exercises/${id}/`);
+    const [first] = await search(name);
+    await page.evaluate(() => history.replaceState(null, "", "/course.html"));
+    expect(first).toBe(`/api/exercises/${id}.html#${name.toLowerCase()}`);
   });
 
   it("doesn't find the internals of packages", async () => {

@@ -44,6 +44,8 @@ export interface Description {
   readonly code: readonly CodePart[];
   /** The doc comment as HTML. Any HTML in the comment itself is escaped. */
   readonly html: string;
+  /** The declaration and then its owner, each after its file: `packages/harness/src/nodes/context.ts Context.send`. */
+  readonly declarations?: readonly string[];
 }
 
 export interface Suggestion {

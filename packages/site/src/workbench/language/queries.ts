@@ -45,9 +45,18 @@ export class LanguageQueries implements Queries {
   }
 
   describe(project: Project, { path, offset }: Position): (Description & Span) | undefined {
-    const info = this.workspace.open(project).getQuickInfoAtPosition(toVirtualPath(project, path), offset);
+    const service = this.workspace.open(project);
+    const file = toVirtualPath(project, path);
+    const info = service.getQuickInfoAtPosition(file, offset);
     if (!info?.displayParts?.length) return undefined;
-    return { ...toSpan(info.textSpan), code: info.displayParts, html: renderDocComment(info.documentation, info.tags) };
+
+    const declarations = service.getDefinitionAtPosition(file, offset)?.flatMap(nameDeclaration) ?? [];
+    return {
+      ...toSpan(info.textSpan),
+      code: info.displayParts,
+      html: renderDocComment(info.documentation, info.tags),
+      declarations,
+    };
   }
 
   describeCall(project: Project, { path, offset }: Position): Description | undefined {
@@ -124,6 +133,19 @@ function choosePreferences(path: string): ts.UserPreferences {
     importModuleSpecifierEnding: "js",
     quotePreference: "double",
   };
+}
+
+function nameDeclaration({ fileName, name, containerName }: ts.DefinitionInfo): string[] {
+  const file = fileName
+    .replace(/^\/node_modules\/@workbook\/(?=\d)/, "/exercises/")
+    .replace("/node_modules/@workbook/", "/packages/")
+    .replace(/^(\/exercises\/[^/]+)\/src\//, "$1/starter/")
+    .replace(/\.d\.ts$/, ".ts")
+    .slice(1);
+
+  // The container of an export is its module, whose name is in quotes.
+  const [owner] = /^\w+/.exec(containerName ?? "") ?? [];
+  return owner ? [`${file} ${owner}.${name}`, `${file} ${owner}`] : [`${file} ${name}`];
 }
 
 function toSpan({ start, length }: ts.TextSpan): Span {

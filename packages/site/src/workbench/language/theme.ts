@@ -17,6 +17,7 @@ export const theme = EditorView.theme({
   },
   ".cm-description > *": { margin: "6px 0 0", lineHeight: "inherit" },
   ".cm-description > :first-child": { margin: "0" },
+  ".cm-description > a": { display: "inline-block", textDecoration: "underline" },
   ".cm-description pre": { ...code, whiteSpace: "pre-wrap", overflowWrap: "anywhere" },
   ".cm-description code": { ...code, color: "inherit" },
   ".cm-tooltip.cm-completionInfo": { padding: "0" },

@@ -10,19 +10,34 @@ import {
   showTooltip,
   type Tooltip,
 } from "@codemirror/view";
+import { withBase } from "vitepress";
 import { ask } from "./client.ts";
 import type { Description, Position, Project } from "./protocol.ts";
 
 /** The arguments of a query about an offset in the editor's file. */
 export type Locate = (state: EditorState, offset: number) => [Project, Position];
 
-export function renderDescription({ code, html }: Description): HTMLElement {
+/** The entries of the API reference by their declarations, from the site's configuration. */
+declare const __API_URLS__: Readonly<Record<string, string>>;
+const apiUrls = __API_URLS__;
+
+export function renderDescription({ code, html, declarations = [] }: Description): HTMLElement {
   const dom = Object.assign(document.createElement("div"), { className: "cm-description", innerHTML: html });
   const declaration = document.createElement("pre");
 
   for (const { kind, text } of code)
     declaration.append(
       Object.assign(document.createElement("span"), { className: `cm-part-${kind}`, textContent: text }),
+    );
+
+  const [url] = declarations.flatMap((name) => apiUrls[name] ?? []);
+  if (url)
+    dom.prepend(
+      Object.assign(document.createElement("a"), {
+        href: withBase(url),
+        target: "_blank",
+        textContent: "Open in the API reference",
+      }),
     );
 
   dom.prepend(declaration);
