@@ -1,7 +1,7 @@
 /** Exports for the project's other packages. They aren't part of the public API, and can change in any version. */
 
 export { parseFields } from "./analysis/fields.ts";
-export { findClassName } from "./analysis/roles.ts";
+export { describeMisbehavior, findClassName } from "./analysis/roles.ts";
 export { findNodesAtFault, isStuck } from "./analysis/verdict.ts";
 export { drawCallPage, drawCallSvg } from "./call/call-picture.ts";
 export { drawCall } from "./call/call-text.ts";

@@ -16,7 +16,7 @@ type Deciders = Readonly<Record<Decision, readonly NodeId[]>> & {
 };
 
 function contradicts(message: Plain | undefined, decided: Decision): boolean {
-  return announcements[opposite[decided]].some((fields) => is(message, fields));
+  return announcements[opposite[decided]].some((fields) => is(message ?? null, fields));
 }
 
 /**

@@ -13,9 +13,14 @@ export function countedAttempt(latest: CollectedSubmission, { attempt }: Grade):
 }
 
 /** Reads the files behind a grade. There are none if newer work is waiting to be graded. */
-export function readCountedFiles({ submission, grade, isOld }: Standing, { dir }: ClassData): Files {
-  if (!grade || isOld || submission?.status !== "collected") return {};
-  return readTexts(filesOf(classFolder(dir), submission, countedAttempt(submission, grade).hash));
+export function readCountedFiles(standing: Standing, data: ClassData): Files {
+  const folder = findCountedFolder(standing, data);
+  return folder ? readTexts(folder) : {};
+}
+
+export function findCountedFolder({ submission, grade, isOld }: Standing, { dir }: ClassData): string | undefined {
+  if (!grade || isOld || submission?.status !== "collected") return undefined;
+  return filesOf(classFolder(dir), submission, countedAttempt(submission, grade).hash);
 }
 
 export interface ScoredAttempt {

@@ -4,6 +4,7 @@ import { classFolder, writeFolder } from "@workbook/intake";
 import type { Gradebook } from "../grade/gradebook.ts";
 import { readClass } from "../graded-class.ts";
 import { lookAt } from "../needs-attention.ts";
+import type { Sheet } from "../questions/find-questions.ts";
 import { classPage } from "./class/class-page.ts";
 import { summarizeTask } from "./class/summary.ts";
 import { findClusters } from "./clusters.ts";
@@ -28,11 +29,11 @@ export function writeReport(root: string, dir: string): string {
 }
 
 /** Renders the instructor's page for a class of one, from an unpublished gradebook. The work's path is its title. */
-export function reviewPage(root: string, dir: string, gradebook: Gradebook, path: string): string {
+export function reviewPage(root: string, dir: string, gradebook: Gradebook, path: string, sheet?: Sheet): string {
   const data = readClass(dir, gradebook);
   return studentPage(
     { ...data.students[0]!, name: path },
-    { report: { root, data, clusters: [] }, reader: "instructor" },
+    { report: { root, data, clusters: [] }, reader: "instructor", sheet },
   );
 }
 

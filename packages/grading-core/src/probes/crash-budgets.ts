@@ -3,9 +3,9 @@
  * its searches allow.
  */
 import type { Budget, Faults } from "@workbook/harness";
-import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { RequirementBody } from "../requirements/test-case.ts";
-import { emptyExploration, emptySimulation } from "../searches/search-target.ts";
+import { emptyExploration } from "../searches/search-target.ts";
+import { runWithStubs } from "./stub-tools.ts";
 
 export type CrashBudgets = Pick<Faults, "crashes" | "restarts">;
 
@@ -16,18 +16,8 @@ export async function findCrashBudgets(bodies: readonly RequirementBody[]): Prom
     if (faults) searches.push(faults);
     return emptyExploration("");
   };
-  const tools: EngineTools = {
-    explore: note,
-    survey: note,
-    examine: async () => emptyExploration(""),
-    play: async () => ({ ...emptyExploration(""), outcome: "held" }),
-    simulate: async () => emptySimulation(""),
-    outlast: async () => emptySimulation(""),
-    fuzz: async () => emptySimulation(""),
-  };
 
-  // A body may throw when it inspects a stub result. Its remaining searches are then skipped.
-  for (const body of bodies) await body(acceptOneLineProperties(tools)).catch(() => {});
+  for (const body of bodies) await runWithStubs(body, { explore: note, survey: note });
   return {
     crashes: merge(searches.map(({ crashes }) => crashes)),
     restarts: merge(searches.map(({ restarts }) => restarts)),

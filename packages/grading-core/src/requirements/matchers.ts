@@ -124,7 +124,8 @@ export interface ExplorationMatchers<R> {
    * @example In a requirement of exercise 02
    * ```ts
    * const result = await explore(coordinatorRecovery({ votes: ["yes"] }), {
-   *   faults: { crashes: { coordinator: 1 }, restarts: 0 },
+   *   network: "forgetless",
+   *   faults: { crashes: { coordinator: 1 }, restarts: 0, timeouts: Infinity },
    *   nonBlocking: "all",
    *   mayBlock: nobodyCanAnswer(sometimes, ["p1"]),
    * });

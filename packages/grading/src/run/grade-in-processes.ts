@@ -312,6 +312,11 @@ export async function judgeRecordedRun(settings: GradeSettings, run: RecordedRun
 export async function openRunJudge(
   settings: GradeSettings,
 ): Promise<Pick<WorkerProcess, "judgeRun" | "sampleRun" | "provide" | "end">> {
+  return openWorker(settings);
+}
+
+/** Starts a worker that has loaded the targets' requirements. The caller must end it. */
+export async function openWorker(settings: GradeSettings): Promise<WorkerProcess> {
   const packages = await buildPackages(settings.root);
   const tests = selectLoadableTests(await buildAll(settings.root, packages, requirementFiles(settings)));
   const child = takeWorker(packages);

@@ -22,7 +22,7 @@ import {
   type SampleRun,
   type TestCase,
 } from "@workbook/grading-core";
-import { locateError, RequirementIds } from "@workbook/grading-core/internal";
+import { locateError, RequirementIds, runSmallSearch, type SmallSearch } from "@workbook/grading-core/internal";
 import { endIdleChildren } from "@workbook/sandbox";
 import { withCitedSteps } from "../citation.ts";
 import { readExercise } from "../exercise.ts";
@@ -47,6 +47,7 @@ export type WorkerRequest =
   | { readonly kind: "judge"; readonly index: number }
   | { readonly kind: "judge run"; readonly run: RecordedRun; readonly target?: string | undefined }
   | { readonly kind: "retry"; readonly failure: RequirementRecord }
+  | { readonly kind: "search"; readonly search: SmallSearch }
   | { readonly kind: "sample" }
   | { readonly kind: "stop" }
   | { readonly kind: "end" };
@@ -71,6 +72,7 @@ export type WorkerResponse =
   | ({ readonly kind: "judged" } & TestCaseResult)
   | ({ readonly kind: "slow" } & Slowness)
   | { readonly kind: "retried"; readonly retry?: Retry | undefined }
+  | { readonly kind: "searched"; readonly record?: RequirementRecord | undefined }
   | { readonly kind: "sampled"; readonly sample?: SampleRun | undefined }
   | { readonly kind: "run judged"; readonly judged: JudgedRun };
 
@@ -116,6 +118,7 @@ async function handle(message: Exclude<WorkerRequest, { kind: "stop" | "end" }>)
   if (message.kind === "sample") return send({ kind: "sampled", sample: await findSampleRun(testCases) });
   if (message.kind === "judge run") return checkRun(message);
   if (message.kind === "retry") return reportRetry(message.failure);
+  if (message.kind === "search") return reportSearch(message.search);
   return reportTestCase(message.index);
 }
 
@@ -208,6 +211,12 @@ async function reportRetry(failure: RequirementRecord): Promise<void> {
   // Whatever keeps the run from being replayed, the grade that follows will report it.
   const retry = testCase && (await retryFailure(testCase, failure).catch(() => undefined));
   send({ kind: "retried", retry });
+}
+
+async function reportSearch(search: SmallSearch): Promise<void> {
+  const testCase = testCases.find(({ claim }) => claim.options.id === search.id);
+  const record = testCase && (await runSmallSearch(testCase.claim, testCase.body, search, abortController.signal));
+  send({ kind: "searched", record });
 }
 
 function send(message: WorkerResponse): void {

@@ -3,6 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { GradeSettings, JudgedRun, RecordedRun, RequirementRecord, SampleRun } from "@workbook/grading-core";
+import type { SmallSearch } from "@workbook/grading-core/internal";
 import type { Slowness } from "./grade-run.ts";
 import type { Retry } from "./retry-failure.ts";
 import type { TargetBundle } from "./target-bundles.ts";
@@ -166,6 +167,16 @@ export class WorkerProcess {
    */
   async sampleRun(): Promise<SampleRun | undefined> {
     return (await this.request<Extract<WorkerResponse, { kind: "sampled" }>>({ kind: "sample" }, "sampled")).sample;
+  }
+
+  /**
+   * Runs one exploration of a loaded requirement, within a small bound.
+   *
+   * @throws WorkerExitedError when the worker exits
+   */
+  async search(search: SmallSearch): Promise<RequirementRecord | undefined> {
+    type Searched = Extract<WorkerResponse, { kind: "searched" }>;
+    return (await this.request<Searched>({ kind: "search", search }, "searched")).record;
   }
 
   private get outputs(): Socket[] {

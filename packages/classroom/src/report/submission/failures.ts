@@ -62,7 +62,7 @@ function linkLocations(text: string): Html[] {
 }
 
 /** Hints are for students. Instructors have the questions in the notes. */
-function renderAdvice(record: RequirementRecord, { report, reader }: View): Html[] {
+export function renderAdvice(record: RequirementRecord, { report, reader }: View): Html[] {
   if (record.status === "not-started") return [html`<p class="advice">The code stops at this <code>todo</code>.</p>`];
 
   const { lesson, withDiagnosis } = getMaterials(report, record.exercise);

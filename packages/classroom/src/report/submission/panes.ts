@@ -3,7 +3,7 @@ import { isTests, shortNameOf } from "@workbook/intake/internal";
 import type { Grade } from "../../grade/gradebook.ts";
 import type { Standing } from "../../graded-class.ts";
 import { abbreviateTask } from "../../store-download.ts";
-import { readCountedFiles, type ScoredAttempt } from "../attempts.ts";
+import { findCountedFolder, readCountedFiles, type ScoredAttempt } from "../attempts.ts";
 import { type Cause, listCauses } from "../causes.ts";
 import { highlightLines, renderInlineMarkdown } from "../markup.ts";
 import { getMaterials } from "../materials.ts";
@@ -11,6 +11,7 @@ import { type Html, type HtmlValue, html, type Report, reviewLink } from "../pag
 import { type Files, readTexts, renderChanges, renderReference } from "../sources.ts";
 import { formatClassCommand, formatPath, renderCommand, renderPanels, renderTabBar, type Tab } from "../widgets.ts";
 import { createCauseTab } from "./failures.ts";
+import { createQuestionsTab } from "./questions.ts";
 import { renderRequirements } from "./requirements.ts";
 import { renderRefusal } from "./score.ts";
 import { listReadable, type View } from "./view.ts";
@@ -25,6 +26,7 @@ export function renderCountedWork(standing: Standing, view: View): Html {
   const summary = records.length > 0 ? renderRequirements(records, causes, view) : renderNoResult(standing);
   findings.push({ id: `${task}-requirements`, label: "Requirements", body: summary, classes: "text scrolls" });
   if (view.reader === "instructor" && !isTests(task)) findings.push(...createSolutionTabs(task, files, causes, report));
+  if (view.reader === "instructor" && view.sheet) findings.push(createQuestionsTab(task, view.sheet, causes, view));
 
   const { starter } = getMaterials(report, task);
   const code = createFileTabs(task, files, starter);
@@ -128,6 +130,10 @@ function listCommands(standing: Standing, { report, inClass }: View): Record<str
   const commands: Record<string, string> = { Comment: format('--comment "…"') };
   if (grade) commands["Set the grade"] = format(`--points ${grade.final}/${grade.worth} --reason "…"`);
   if (inClass?.issues.some((issue) => issue.task === task)) commands["Accept the grade"] = format("--accept");
+
+  const folder = findCountedFolder(standing, report.data);
+  if (folder && !isTests(task))
+    commands["Oral check"] = `npm run review -- ${shortNameOf(task)} ${formatPath(report, folder)} --questions`;
   return commands;
 }
 

@@ -2,12 +2,18 @@
 import type { RequirementRecord } from "@workbook/grading";
 import type { Student } from "@workbook/intake";
 import { isConcealed } from "../../exports/results-files.ts";
+import type { Sheet } from "../../questions/find-questions.ts";
 import type { Report } from "../page.ts";
 
 /** Only instructors see concealed requirements, the reference, known bugs, and the rest of the class. */
 export type View =
   | { readonly report: Report; readonly reader: "student"; readonly inClass?: undefined }
-  | { readonly report: Report; readonly reader: "instructor"; readonly inClass?: PlaceInClass };
+  | {
+      readonly report: Report;
+      readonly reader: "instructor";
+      readonly inClass?: PlaceInClass;
+      readonly sheet?: Sheet | undefined;
+    };
 
 /** What the instructor's page needs to know about the rest of the class. `npm run review` has no class. */
 export interface PlaceInClass {

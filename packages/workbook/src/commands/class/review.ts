@@ -4,26 +4,35 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import type { Sheet, SheetRequest } from "@workbook/classroom/internal";
 import { findExercises } from "@workbook/grading";
 import { stateFolder } from "@workbook/grading/course";
 import { Command } from "commander";
 import { root } from "../../installation.ts";
 import { openUrl, print } from "../../print.ts";
+import { abortOnSignal } from "../../shutdown.ts";
 import { addGradingOptions, type ClassOptions, configureGraders, gradeJobs } from "./grade-class.ts";
 import { formatLines } from "./messages.ts";
+
+interface ReviewOptions extends ClassOptions {
+  readonly questions?: boolean;
+}
 
 export function reviewCommand(): Command {
   const command = new Command("review")
     .description("Open an exercise's reference, alternative solutions and known bugs, or one student's submission.")
     .argument("<NN>", "the exercise's number or name")
-    .argument("[DIR]", "a student's folder or archive, which is graded in the sandbox");
+    .argument("[DIR]", "a student's folder or archive, which is graded in the sandbox")
+    .option("--questions", "with DIR: add up to three questions about the student's own code, for an oral check");
   return addGradingOptions(command).action(review);
 }
 
-async function review(number: string, dir: string | undefined, options: ClassOptions): Promise<void> {
+async function review(number: string, dir: string | undefined, options: ReviewOptions): Promise<void> {
   const { solutionsPage, saveFile } = await import("@workbook/classroom/internal");
   const [task = ""] = findExercises(root, [number]);
   if (dir !== undefined && !existsSync(dir)) throw new Error(`there is no ${dir}; pass a student's folder or archive`);
+  if (dir === undefined && options.questions)
+    throw new Error(`--questions needs a student's folder or archive: npm run review -- ${number} DIR --questions`);
 
   const work = dir && realpathSync(dir);
   const page = work ? await gradeWork(task, work, options) : solutionsPage(root, task);
@@ -44,7 +53,7 @@ function namePage(path: string): string {
  * Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was
  * stopped.
  */
-async function gradeWork(task: string, path: string, options: ClassOptions): Promise<string | undefined> {
+async function gradeWork(task: string, path: string, options: ReviewOptions): Promise<string | undefined> {
   const { ClassToGrade, classFolder, collectClass, reviewPage, saveFile } = await import(
     "@workbook/classroom/internal"
   );
@@ -60,7 +69,8 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
 
     const classToGrade = new ClassToGrade(root, folder.dir);
     const graders = await configureGraders(options, true);
-    const isComplete = await gradeJobs(classToGrade, classToGrade.jobs(), graders, 0);
+    const jobs = classToGrade.jobs();
+    const isComplete = await gradeJobs(classToGrade, jobs, graders, 0);
     if (!isComplete) return undefined;
 
     const gradebook = classToGrade.gradebook(graders.manner.level);
@@ -68,8 +78,30 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
     const outcome = classToGrade.results.get(key)?.sentence || `${Number(points.toFixed(2))} of 100 points`;
     print(formatLines(`${task}: ${outcome}`));
 
-    return reviewPage(root, folder.dir, gradebook, path);
+    if (!options.questions) return reviewPage(root, folder.dir, gradebook, path);
+
+    const records = classToGrade.results.get(key)?.records ?? [];
+    const sheet = await prepareQuestions({ ...graders.manner, task, dir: jobs[0]!.dir, records });
+    return sheet && reviewPage(root, folder.dir, gradebook, path, sheet);
   } finally {
     rmSync(folder.dir, { recursive: true, force: true });
   }
+}
+
+/** Shows its progress. Returns `undefined` if it was stopped. */
+async function prepareQuestions(request: Omit<SheetRequest, "signal" | "onProgress">): Promise<Sheet | undefined> {
+  const { describeSheet, findQuestions } = await import("@workbook/classroom/internal");
+  const { stderr } = process;
+  const onProgress: SheetRequest["onProgress"] = ({ tried, found, share }) => {
+    const line = `Looking for questions: ${Math.floor(share * 100)}% (edits tried: ${tried}, questions: ${found})`;
+    if (stderr.isTTY) stderr.write(`\r\x1b[K${line}`);
+    else if (tried % 10 === 0) stderr.write(`${line}\n`);
+  };
+
+  const signal = abortOnSignal();
+  const sheet = await findQuestions({ ...request, signal, onProgress });
+  if (stderr.isTTY) stderr.write("\r\x1b[K");
+  print(formatLines(signal.aborted ? "stopped" : describeSheet(sheet)));
+  if (signal.aborted) process.exitCode = 130;
+  return signal.aborted ? undefined : sheet;
 }
