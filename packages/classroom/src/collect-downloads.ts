@@ -4,7 +4,7 @@
 
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { homedir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, sep } from "node:path";
 import { exerciseIds, findRoot } from "@workbook/grading";
 import {
   type Arrival,
@@ -31,6 +31,7 @@ import {
   updateHistory,
   writeData,
 } from "@workbook/intake/internal";
+import { recordDeadlines } from "./download-times.ts";
 import type { Unused } from "./downloads.ts";
 import { findNamedTask } from "./exports/worksheet.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
@@ -135,7 +136,7 @@ function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]):
     const wasClaimed = student === undefined && downloads.some((one) => one.student && one.hash === hash);
     // If two tasks now share the stored number, take the first: the class had only that one when it was stored.
     const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
-    return !wasClaimed && (name === undefined || task) ? { ...download, task } : [];
+    return !wasClaimed && !download.isWithdrawn && (name === undefined || task) ? { ...download, task } : [];
   });
 }
 
@@ -144,6 +145,30 @@ function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]):
  * @returns the downloads that belong to no task of the class
  */
 export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<Unused[]> {
+  recordDeadlines(folder);
+  const unused = await collectInOrder(folder, onStudent);
+
+  // Each copy of the class would rewrite absolute paths.
+  const hasPaths = existsSync(folder.collected) && existsSync(folder.downloads);
+  if (hasPaths)
+    writeData(
+      folder.collected,
+      movePaths(readData(folder.collected, collectionSchema), realpathSync(folder.downloads), storedHome),
+    );
+  return unused;
+}
+
+/** How `collected.json` names the class's folder of downloads. */
+export const storedHome = "./downloads";
+
+/** Replaces the folder of downloads in all paths, including those within remarks. */
+function movePaths(collection: Collection, from: string, to: string): Collection {
+  return JSON.parse(JSON.stringify(collection), (_, value) =>
+    typeof value === "string" ? value.split(`${from}${sep}works`).join(`${to}${sep}works`) : value,
+  );
+}
+
+async function collectInOrder(folder: ClassFolder, onStudent: (id: string) => void): Promise<Unused[]> {
   const settings = readClassSettings(folder.settings, () => {});
   const { assigned, unused } = await assignDownloads(folder, settings, relinkCollection(folder));
   if (assigned.length === 0) return unused;
@@ -199,10 +224,10 @@ function findCoverage(
 function relinkCollection(folder: ClassFolder): CollectedSubmission[] {
   if (!existsSync(folder.collected) || !existsSync(folder.downloads)) return [];
 
-  const collection = readData(folder.collected, collectionSchema);
+  const home = realpathSync(folder.downloads);
+  const collection = movePaths(readData(folder.collected, collectionSchema), storedHome, home);
   const submissions = [...collection.submissions, ...(collection.inactive ?? [])];
   const downloads = listArrivals(folder).map(({ at, path }) => ({ at, holds: createSourceTest(path) }));
-  const home = realpathSync(folder.downloads);
 
   for (const submission of submissions) {
     let nextArrival = Number.POSITIVE_INFINITY;

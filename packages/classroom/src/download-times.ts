@@ -8,12 +8,15 @@ import {
   createSourceTest,
   listArrivals,
   memoize,
+  readClassSettings,
   readHistory,
+  updateHistory,
 } from "@workbook/intake/internal";
 
 export function readDownloadTimes(folder: ClassFolder, { submissions }: Collection) {
   const { collectedAt = Number.NEGATIVE_INFINITY } = readHistory(folder);
-  const downloads = listArrivals(folder)
+  const arrivals = listArrivals(folder);
+  const downloads = arrivals
     .filter(({ kind }) => kind === "works")
     .map((one) => ({ ...one, holds: createSourceTest(one.path) }));
   const findDownload = (source: string) => downloads.findLast(({ holds }) => holds({ source }));
@@ -30,6 +33,8 @@ export function readDownloadTimes(folder: ClassFolder, { submissions }: Collecti
     collectedAt: Math.max(collectedAt, ...downloads.map(({ at }) => at)),
     /** When a source was downloaded. If the download isn't stored, the time of the last collection. */
     downloadTime: (source: string) => findDownload(source)?.at ?? Math.max(0, collectedAt),
+    /** A task's deadline when the download of this time arrived. @internal */
+    deadlineAt: (task: string, time: number) => arrivals.find(({ at }) => at === time)?.deadlines?.[task],
     /** The time of the last download that would have had a student's work; without a student, everyone's. */
     downloadedAt(task: string, student = "", before = Number.POSITIVE_INFINITY): number {
       const times = downloads
@@ -39,4 +44,13 @@ export function readDownloadTimes(folder: ClassFolder, { submissions }: Collecti
       return Math.max(...times.filter((at) => at < before));
     },
   };
+}
+
+/** Notes the current deadlines on each download that has none yet. */
+export function recordDeadlines(folder: ClassFolder): void {
+  const { tasks } = readClassSettings(folder.settings, () => {});
+  const deadlines = Object.fromEntries(Object.entries(tasks).flatMap(([task, { due }]) => (due ? [[task, due]] : [])));
+  updateHistory(folder, ({ downloads }) => {
+    for (const download of Object.values(downloads)) download.deadlines = { ...deadlines, ...download.deadlines };
+  });
 }

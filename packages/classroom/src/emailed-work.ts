@@ -2,24 +2,30 @@
  * Imports work that one student has sent directly to the instructor. Unlike a download for the whole class, it's no
  * evidence that the other students have submitted nothing.
  */
-import { readFileSync, realpathSync, statSync } from "node:fs";
+
+import { readFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import {
   type ClassFolder,
+  type CollectedSubmission,
   collectionSchema,
   createSourceTest,
   describeProblem,
   hashFile,
+  hasSameContents,
   isSourceName,
   isWorkOf,
   listArrivals,
   problemsOf,
   readData,
+  revertMisattributed,
   saveFile,
   updateHistory,
+  writeData,
 } from "@workbook/intake/internal";
 import { ZipFile } from "yazl";
+import { storedHome } from "./collect-downloads.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { sha256 } from "./grade/results.ts";
 import { abbreviateTask, copyDownload, findArrival } from "./store-download.ts";
@@ -34,7 +40,7 @@ export async function isEmailedWork(folder: ClassFolder, files: readonly string[
   return !coversClass && isWorkOf(folder, student, resolve(file));
 }
 
-/** Stores the work as the student's newest attempt, unless the class has it already. */
+/** Stores the work as the student's newest attempt, unless the class has it. `holders` have the same file. */
 export async function storeEmailedWork(folder: ClassFolder, files: readonly string[], student: string, task?: string) {
   const [file = ""] = files;
   const isFolder = statSync(file).isDirectory();
@@ -46,9 +52,13 @@ export async function storeEmailedWork(folder: ClassFolder, files: readonly stri
   const known = arrivals.find(
     (one) => one.student === student && one.hash === hash && one.task === (shortTask ?? one.task),
   );
-  if (known) return { path: known.path, isNew: false };
+  const copies = arrivals.filter(
+    (one) => !one.isWithdrawn && (isLoose ? one.hash === hash : hasSameContents(one.hash, hash)),
+  );
+  const holders = copies.flatMap((one) => one.student ?? one.covers?.students ?? []).filter((id) => id !== student);
+  if (known && !known.isWithdrawn) return { path: known.path, isNew: false, holders };
 
-  const key = `works/${sha256(`${student} ${task} ${hash}`, 12)}`;
+  const key = known?.key ?? `works/${sha256(`${student} ${task} ${hash}`, 12)}`;
   const path = join(folder.downloads, key, isLoose ? "emailed.zip" : basename(file));
   const at = Math.max(statSync(file).mtimeMs, ...arrivals.map((one) => one.at + 1));
   updateHistory(folder, ({ downloads }) => {
@@ -56,8 +66,48 @@ export async function storeEmailedWork(folder: ClassFolder, files: readonly stri
   });
 
   if (isLoose) saveFile(path, await packWithoutDates(files));
-  else copyDownload(folder, key, file);
-  return { path, isNew: true };
+  else if (!known) copyDownload(folder, key, file);
+  return { path, isNew: true, holders };
+}
+
+/**
+ * Takes back a student's latest emailed work, so that the attempt before it counts again.
+ * @returns its name; `undefined` if there is none
+ */
+export function withdrawEmailedWork(folder: ClassFolder, student: string, task?: string): string | undefined {
+  const collection = readData(folder.collected, collectionSchema);
+  const own = collection.submissions.filter((one) => one.student === student && one.task === (task ?? one.task));
+  const emailed = own.flatMap(listAttempts).filter(({ isEmailed }) => isEmailed);
+  const email = listArrivals(folder).findLast(
+    (one) => (one.student ?? student) === student && emailed.some(createSourceTest(one.path)),
+  );
+  if (!email) return undefined;
+
+  const isFromEmail = createSourceTest(email.path);
+  const revert = (one: CollectedSubmission): CollectedSubmission => {
+    const isAffected = one.student === (email.student ?? one.student) && listAttempts(one).some(isFromEmail);
+    const reverted = isAffected ? revertMisattributed(folder, one, (source) => isFromEmail({ source })) : one;
+    if (reverted) return reverted;
+
+    rmSync(folder.submission(one.student, one.task), { recursive: true, force: true });
+    return {
+      student: one.student,
+      task: one.task,
+      status: "missing",
+      source: "",
+      hash: "",
+      files: [],
+      leftOut: [],
+      problems: [],
+    };
+  };
+
+  const { submissions, inactive } = collection;
+  writeData(folder.collected, { ...collection, submissions: submissions.map(revert), inactive: inactive?.map(revert) });
+  updateHistory(folder, ({ downloads }) => {
+    downloads[email.key] = { ...downloads[email.key]!, covers: { tasks: [], students: [] }, isWithdrawn: true };
+  });
+  return basename(email.path);
 }
 
 /**
@@ -77,7 +127,7 @@ export function requireCollected(folder: ClassFolder, path: string, student: str
   const attempts = submissions.filter(({ status }) => status === "collected").flatMap(listAttempts);
   if (attempts.some(createSourceTest(path))) return;
 
-  const source = realpathSync(path);
+  const source = realpathSync(path).replace(realpathSync(folder.downloads), storedHome);
   const reasons = new Set(
     submissions
       .flatMap(problemsOf)

@@ -2,16 +2,19 @@
  * Loads a graded class for reports and exports. They mostly use `getStanding`: a standing is everything about one
  * student and task, namely the submission, the grader's result, the grade, and the reason if the grade is empty.
  */
+
 import {
   type ClassSettings,
   type CollectedSubmission,
   classFolder,
   lastOnTime,
+  latePolicyOf,
   memoize,
   problemsOf,
   readData,
   settingsFor,
 } from "@workbook/intake/internal";
+import { listExcused } from "./exports/excused.ts";
 import { countedPoints, type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
 import {
   computeLateness,
@@ -72,6 +75,8 @@ export function readClass(dir: string, unpublished?: Gradebook) {
     },
     /** Whether the collected work is newer than the graded work. */
     isOld,
+    /** The platform's mark, if it excuses a student from a task. @internal */
+    excuseFor: createLookup(listExcused(folder, settings, submissions.students)),
   };
 }
 
@@ -103,6 +108,16 @@ function withLateness(grade: Grade, latest: CollectedSubmission, hash: string, c
   return withFinalPoints({ ...baseGrade, ...computeLateness(task, attempt, points, settings) }, override);
 }
 
+/** The tasks in which another late policy for the class would change a grade. */
+export function listRepricedTasks(data: ClassData, change: Partial<ClassSettings["late"]>): string[] {
+  const settings = { ...data.settings, late: { ...data.settings.late, ...change } };
+  const changed = listGradeStandings(data).filter(({ grade, submission, gap }) => {
+    if (gap || !submission) return false;
+    return withLateness(grade, submission, grade.attempt?.hash ?? submission.hash, settings).final !== grade.final;
+  });
+  return [...new Set(changed.map(({ task }) => task))];
+}
+
 /** Whether the collected work differs from what was graded. */
 export function isResubmitted({ task, key, attempt }: Grade, latest: CollectedSubmission | undefined, graders: string) {
   if (latest?.status !== "collected") return false;
@@ -117,7 +132,7 @@ export function worthOf({ gradebook, settings }: ClassData, task: string): numbe
 }
 
 /** The reason for an empty grade: the student has neither earned points nor missed the task yet. */
-export type Gap = "not due" | "not collected since due" | "not graded" | "refused" | "no verdict";
+export type Gap = "not due" | "not collected since due" | "not graded" | "refused" | "no verdict" | "excused";
 
 export type Standing = ReturnType<typeof getStanding>;
 
@@ -135,6 +150,8 @@ export function getStanding(data: ClassData, student: string, task: string) {
 
 /** Gives the reason for an empty grade; `undefined` if the grade has points, which may be zero. */
 function findGap(data: ClassData, student: string, task: string): Gap | undefined {
+  if (data.excuseFor(student, task)) return "excused";
+
   const grade = data.gradeOf(student, task);
   const records = (grade && data.resultOf(grade)?.records) ?? [];
 
@@ -143,8 +160,8 @@ function findGap(data: ClassData, student: string, task: string): Gap | undefine
   if (grade?.override || (grade?.status === "graded" && !isStarter)) return undefined;
   if (grade?.status === "fault") return "no verdict";
 
-  const { tasks, late } = settingsFor(data.settings, student);
-  const due = tasks[task]?.due;
+  const late = latePolicyOf(data.settings, task);
+  const due = settingsFor(data.settings, student).tasks[task]?.due;
   // A task without a deadline counts as over, because its zeros would otherwise never be exported.
   const deadlineMs = due === undefined ? Number.NEGATIVE_INFINITY : lastOnTime(due, late.graceMinutes);
   if (Date.now() <= deadlineMs) return "not due";

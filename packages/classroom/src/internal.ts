@@ -16,13 +16,15 @@ export {
 export { removeTask, requireStudent } from "./change-settings.ts";
 export { expandDownloads } from "./collect-downloads.ts";
 export { saveEditedSubmissions } from "./edited-submissions.ts";
-export { isEmailedWork, requireCollected, storeEmailedWork } from "./emailed-work.ts";
+export { isEmailedWork, requireCollected, storeEmailedWork, withdrawEmailedWork } from "./emailed-work.ts";
+export { writeGitFiles } from "./git-files.ts";
 export { requireClassGrader } from "./grade/grade-class.ts";
+export { listRepricedTasks } from "./graded-class.ts";
 export { isKept, rememberEarlierResults } from "./grader-changes.ts";
 export * from "./index.ts";
 export { groupByGrade, listFalls } from "./needs-attention.ts";
 export { acceptUnmatched, listManualTimes, updateNotes } from "./notes.ts";
-export { isOutdated, type Publication, publishClass, type Revision } from "./publish.ts";
+export { completeRecords, isOutdated, type Publication, publishClass, type Revision } from "./publish.ts";
 export { readPublished, updatePublished } from "./published.ts";
 export { findQuestions, type Sheet, type SheetRequest } from "./questions/find-questions.ts";
 export { solutionsPage } from "./report/sources.ts";

@@ -15,6 +15,7 @@ import {
   grouped,
   isTests,
   lastOnTime,
+  latePolicyOf,
   memoize,
   type ProblemCode,
   problemsOf,
@@ -28,13 +29,13 @@ import { recoverGrades } from "./compat/unrecorded-grades.ts";
 import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { describeLoadFailure } from "./exports/results-files.ts";
 import { fillKeptTables } from "./exports/uploads.ts";
-import { parseNumber } from "./exports/worksheet.ts";
 import type { Grade } from "./grade/gradebook.ts";
 import { computeLateness, createLookup, listAttempts } from "./grade/make-gradebook.ts";
 import { type ClassData, listGradeStandings } from "./graded-class.ts";
 import { type Fall, findFall, isKept } from "./grader-changes.ts";
 import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "./notes.ts";
-import { type PublishedGrade, readPublished } from "./published.ts";
+import { indexCells, listReplacedEdits } from "./platform-edits.ts";
+import { readPublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { countedAttempt, readCountedFiles } from "./report/attempts.ts";
 import { createCopyDetector } from "./report/copies.ts";
@@ -56,13 +57,14 @@ type GradeStanding = ReturnType<typeof listGradeStandings>[0];
 
 /** Lists each reason why a grade needs a decision, and the unmatched work, except what the instructor has accepted. */
 export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] {
-  const standings = listGradeStandings(data);
+  const standings = listGradeStandings(data).filter(({ gap }) => gap !== "excused");
   const fileKey = ({ student, task, submission }: GradeStanding) =>
     `${task} ${(submission?.hash && submission.source) || student}`;
   const groups = grouped(standings, fileKey);
 
   const { filled } = fillKeptTables(data);
   const columns = filled.flatMap(({ columns, absent }) => columns.map((one) => ({ ...one, absent })));
+  const cellsOf = indexCells(filled);
   const recordOf = createLookup(readPublished(classFolder(data.dir)).grades ?? recoverGrades(data.gradebook, data));
   const detectorFor = memoize((task: string) => createCopyDetector(root, task));
 
@@ -75,7 +77,8 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
       ...(fall ? [fall] : []),
       ...checkEdition(one, data, fall),
       ...checkGrade(one, data, groups.get(fileKey(one))!),
-      ...checkUpload(one, columns, recordOf(student, task)?.values),
+      ...listReplacedEdits(recordOf(student, task), cellsOf(student, task)),
+      ...checkUpload(one, columns),
     ];
     if (!grade.override)
       reasons.push(...checkWork(one), ...checkMissing(one, data), ...checkTime(one, data), ...checkAttempts(one, data));
@@ -174,23 +177,11 @@ function* checkEdition(standing: GradeStanding, data: ClassData, fall: Fall | un
 }
 
 function* checkUpload(
-  { student, task, grade }: GradeStanding,
+  { student, task }: GradeStanding,
   columns: readonly (FilledColumn & Pick<ReturnedTable, "absent">)[],
-  published: PublishedGrade["values"] = [],
 ): Reasons {
   const matches = columns.filter((one) => one.task === task);
-  for (const { replaced, capped = [], scale } of matches) {
-    const outOf = scale?.to ?? grade.worth;
-    // Whether the platform's cell holds a grade that we published earlier, which is safe to replace. The tolerance
-    // allows for rounding to hundredths on both scales.
-    const isPublished = (cell: string) =>
-      published.some(
-        ({ points, worth }) =>
-          points !== null && Math.abs(parseNumber(cell)! / outOf - points / worth) < 0.005 / outOf + 0.005 / worth,
-      );
-
-    for (const { before, after } of replaced.filter((one) => one.student === student && !isPublished(one.before)))
-      yield { code: "upload-replaces", before, after };
+  for (const { capped = [] } of matches) {
     for (const { points, max } of capped.filter((one) => one.student === student))
       yield { code: "upload-capped", points, max };
   }
@@ -253,7 +244,7 @@ function* checkMissing({ student, task, grade, gap }: GradeStanding, data: Class
 function* checkTime({ student, task, grade, submission }: GradeStanding, data: ClassData): Reasons {
   if (grade.status !== "graded" || !submission) return;
   const row = data.rowFor(student, task);
-  const { late } = data.settings;
+  const late = latePolicyOf(data.settings, task);
   if (row?.isDraft) yield { code: "draft", status: row.status };
 
   const attempt = countedAttempt(submission, grade);
@@ -285,7 +276,8 @@ function* checkLateness(attempt: Attempt, grade: Grade, data: ClassData): Reason
   const ownDue = settingsFor(data.settings, student).tasks[task]?.due;
   const isAfter = (ms: number, deadline?: string) => deadline !== undefined && ms > lastOnTime(deadline, 0);
   const isLate = grade.lateDays > 0;
-  const isPastDue = isAfter(Date.parse(handedIn), due);
+  const markedDue = data.deadlineAt(task, row?.at ?? data.downloadTime(source));
+  const isPastDue = [due, markedDue].some((deadline) => isAfter(Date.parse(handedIn), deadline));
   const platform = findUpload(source)?.platform;
 
   if (grade.isTimeUnknown) yield { code: "unknown-time" };

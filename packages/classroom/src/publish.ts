@@ -4,10 +4,11 @@
  */
 
 import { existsSync } from "node:fs";
-import { isDeepStrictEqual } from "node:util";
+import { lastOf } from "@workbook/harness/internal";
 import { type ClassFolder, readData, writeData } from "@workbook/intake";
 import { recoverGrades } from "./compat/unrecorded-grades.ts";
-import { fillTables } from "./exports/uploads.ts";
+import { recordDeadlines } from "./download-times.ts";
+import { fillKeptTables, fillTables } from "./exports/uploads.ts";
 import { type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
 import { createLookup, withFinalPoints } from "./grade/make-gradebook.ts";
 import {
@@ -21,6 +22,7 @@ import {
 import { findFall, findOrigin, isKept } from "./grader-changes.ts";
 import { lookAt } from "./needs-attention.ts";
 import { isAccepted, type Note, updateNotes } from "./notes.ts";
+import { addValue, indexCells } from "./platform-edits.ts";
 import { type PublishedGrade, readPublished, updatePublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { writeReport } from "./report/write-report.ts";
@@ -31,6 +33,8 @@ export interface Revision {
   readonly gradebook?: Gradebook | undefined;
   /** The grade that the instructor has just changed. Its change is shown now, but not flagged in later runs. */
   readonly decided?: Pick<Grade, "student" | "task"> | undefined;
+  /** The student whose emailed work was just withdrawn. */
+  readonly withdrawnFrom?: string | undefined;
 }
 
 export type Publication = Awaited<ReturnType<typeof publishClass>>;
@@ -44,8 +48,12 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
   const record = readGradeRecord(folder, published, current);
 
   // Save the notes first, so that an interruption can't lose the record of a change.
-  updateNotes(folder, noteChanges(record, published, current));
-  updatePublished(folder, { grades: addGrades(record, current) });
+  const grades = addGrades(record, current);
+  updateNotes(folder, [
+    ...grades.map((grade) => renewNote(grade, current)),
+    ...noteChanges(record, published, current, revision),
+  ]);
+  updatePublished(folder, { grades });
   writeData(folder.gradebook, current.gradebook);
 
   const report = writeReport(root, folder.dir);
@@ -57,10 +65,35 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
   return { ...tables, report, data, look };
 }
 
+/**
+ * Every grade gets a note, even an empty one, so that Git can merge changes to two of them. Accepting the loss of an
+ * edit on the platform doesn't cover the next one.
+ */
+function renewNote({ student, task, cells = {} }: PublishedGrade, { noteFor }: ClassData): Note {
+  const hasEdit = Object.values(cells).some(({ isEdit }) => isEdit);
+  const accepted = noteFor(student, task)?.acceptedReasons;
+  return { student, task, acceptedReasons: accepted?.filter(({ code }) => hasEdit || code !== "upload-replaces") };
+}
+
+/** Version 0.4.0 recorded neither the platform's cells nor past deadlines. Call this before a command changes them. */
+export function completeRecords(folder: ClassFolder): void {
+  const { grades = [] } = readPublished(folder);
+  if (!existsSync(folder.gradebook) || grades.some(({ cells }) => cells)) return;
+
+  try {
+    recordDeadlines(folder);
+    const cellsOf = indexCells(fillKeptTables(readClass(folder.dir)).filled);
+    const completed = grades.map((grade) => addValue(grade, lastOf(grade.values), cellsOf(grade.student, grade.task)));
+    if (completed.length > 0) updatePublished(folder, { grades: completed });
+  } catch {
+    // The command reports an invalid file, or is about to correct it.
+  }
+}
+
 /** Whether a deadline or a time that was edited in a file has changed a grade since it was published. */
-export function isOutdated(folder: ClassFolder): boolean {
+export function isOutdated(folder: ClassFolder, revised?: Gradebook): boolean {
   const published = readData(folder.gradebook, gradebookSchema);
-  const current = readClass(folder.dir, published);
+  const current = readClass(folder.dir, revised ?? published);
   const notes = noteChanges(readGradeRecord(folder, published, current), published, current);
   return notes.some(({ changeReason }) => changeReason && changeReason.code !== "new-work-after-override");
 }
@@ -71,16 +104,21 @@ function readGradeRecord(folder: ClassFolder, published: Gradebook | undefined, 
 
 function addGrades(record: readonly PublishedGrade[], current: ClassData): PublishedGrade[] {
   const recordOf = createLookup(record);
+  const cellsOf = indexCells(fillKeptTables(current).filled);
   const grades = listGradeStandings(current).map((standing) => {
     const { student, task, grade } = standing;
     const value = { points: exportedPoints(standing) ?? null, worth: grade.worth };
-    const others = recordOf(student, task)?.values.filter((one) => !isDeepStrictEqual(one, value)) ?? [];
-    return { student, task, values: [...others, value] };
+    return addValue(recordOf(student, task) ?? { student, task, values: [] }, value, cellsOf(student, task));
   });
   return [...grades, ...record.filter(({ student, task }) => !current.gradeOf(student, task))];
 }
 
-function noteChanges(record: readonly PublishedGrade[], published: Gradebook | undefined, current: ClassData): Note[] {
+function noteChanges(
+  record: readonly PublishedGrade[],
+  published: Gradebook | undefined,
+  current: ClassData,
+  { withdrawnFrom }: Revision = {},
+): Note[] {
   const recordOf = createLookup(record);
   const oldGradeOf = createLookup(published?.grades ?? []);
   const publishedTasks = new Set(record.map(({ task }) => task));
@@ -89,12 +127,13 @@ function noteChanges(record: readonly PublishedGrade[], published: Gradebook | u
     const { student, task } = grade;
     const from = recordOf(student, task)?.values.at(-1)?.points ?? undefined;
     const staysEmpty = from === undefined && getStanding(current, student, task).gap !== undefined;
-    if (staysEmpty || !publishedTasks.has(task)) return [];
+    if (staysEmpty || current.excuseFor(student, task) || !publishedTasks.has(task)) return [];
 
     // Filling in an empty grade is no change, unless it had points before it became empty.
     const hadPoints = from !== undefined || current.noteFor(student, task)?.change !== undefined;
     const old = oldGradeOf(student, task);
-    const explanation = hadPoints && old && published ? explainChange(old, published, current) : undefined;
+    const explanation =
+      hadPoints && old && published ? explainChange(old, published, current, student === withdrawnFrom) : undefined;
     const changeReason =
       explanation?.code === "changed" ? explanation : (findLoss(from, grade, current) ?? explanation);
     if (!changeReason) return [];
@@ -119,7 +158,12 @@ function findLoss(from: number | undefined, grade: Grade, current: ClassData): R
     : undefined;
 }
 
-function explainChange(old: Grade, published: Gradebook, current: ClassData): Reason | undefined {
+function explainChange(
+  old: Grade,
+  published: Gradebook,
+  current: ClassData,
+  isWithdrawal: boolean,
+): Reason | undefined {
   const standing = getStanding(current, old.student, old.task);
   const { grade, submission, gap } = standing;
   if (!grade) return undefined;
@@ -128,13 +172,13 @@ function explainChange(old: Grade, published: Gradebook, current: ClassData): Re
   const hasNewStatus = old.status !== grade.status && (old.key === "" || grade.key === "");
   const isNewWork = isResubmitted(old, submission, published.grader) || hasNewStatus;
   const hasSameOverride = old.override?.at === grade.override?.at;
-  if (old.override && hasSameOverride && isNewWork) return { code: "new-work-after-override" };
+  if (old.override && hasSameOverride && isNewWork && !isWithdrawal) return { code: "new-work-after-override" };
 
   const change = { code: "changed", from: old.final, to: exportedPoints(standing) ?? gap! } as const;
   if (change.to === change.from) return undefined;
   if (!hasSameOverride) return { ...change, by: "override", ...(!grade.override && { isRemoved: true }) };
   if (wasEdited(old)) return { ...change, by: "edit" };
-  if (isNewWork) return { ...change, by: "submission" };
+  if (isNewWork) return { ...change, by: isWithdrawal ? "withdrawal" : "submission" };
 
   const oldGrader = findOrigin(old, published, current)?.grader;
   const hasOtherGrader = oldGrader !== findOrigin(grade, current.gradebook, current)?.grader;

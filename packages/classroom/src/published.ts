@@ -1,15 +1,35 @@
 /** What a class has published, in `published.json`: every grade so far, and the last settings and tables to upload. */
+
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { type ClassFolder, readData, writeData } from "@workbook/intake";
 import * as z from "zod";
 
 /** An empty grade has the points `null`. */
 const valueSchema = z.strictObject({ points: z.number().nullable(), worth: z.number() });
 
+const cellSchema = z.strictObject({
+  text: z.string(),
+  /** Someone entered it on the platform. */
+  isEdit: z.boolean(),
+  /** What an upload may have written there since. */
+  values: z.array(valueSchema),
+});
+
 const publishedSchema = z.strictObject({
   schema: z.literal("workbook.published/1"),
   /** The values that each grade has had, the current one last. */
-  grades: z.array(z.strictObject({ student: z.string(), task: z.string(), values: z.array(valueSchema) })).optional(),
+  grades: z
+    .array(
+      z.strictObject({
+        student: z.string(),
+        task: z.string(),
+        values: z.array(valueSchema),
+        /** Its last known cell on the platform, by table. */
+        cells: z.record(z.string(), cellSchema).optional(),
+      }),
+    )
+    .optional(),
   /** The hash of each table to upload, by its name. */
   tables: z.record(z.string(), z.string()).optional(),
   /** The value of each setting, by its path. */
@@ -18,10 +38,19 @@ const publishedSchema = z.strictObject({
 type Published = z.infer<typeof publishedSchema>;
 export type PublishedGrade = NonNullable<Published["grades"]>[number];
 
-export function readPublished({ published }: ClassFolder): Published {
-  return existsSync(published) ? readData(published, publishedSchema) : { schema: "workbook.published/1" };
+const schema = "workbook.published/1";
+
+/** Each copy of a class writes its own tables, and reports the settings that are new to it. So Git doesn't get those. */
+const localFile = ({ local }: ClassFolder) => join(local, "published.json");
+
+export function readPublished(folder: ClassFolder): Published {
+  if (!existsSync(folder.published)) return { schema };
+  const local = existsSync(localFile(folder)) && readData(localFile(folder), publishedSchema);
+  return { ...readData(folder.published, publishedSchema), ...local };
 }
 
 export function updatePublished(folder: ClassFolder, change: Partial<Published>): void {
-  writeData(folder.published, publishedSchema.parse({ ...readPublished(folder), ...change }));
+  const { grades, ...local } = publishedSchema.parse({ ...readPublished(folder), ...change });
+  writeData(localFile(folder), local);
+  writeData(folder.published, { schema, grades });
 }

@@ -53,6 +53,7 @@ export interface Original {
 const causes = {
   override: "graded manually",
   submission: "a new submission arrived",
+  withdrawal: "emailed work was withdrawn",
   settings: "a deadline, a time or a setting changed",
   regrade: "it was graded again",
   other: "it is lower than when it was last published",
@@ -97,7 +98,7 @@ const texts = {
     "give all members the same extension, submission time or points",
   ],
   "upload-replaces": ({ before, after }: { before: string; after: string }) => [
-    `the upload replaces ${before} on the platform with ${after || "no grade"}`,
+    `the upload replaces ${before || "the grade that was cleared"} on the platform with ${after || "no grade"}`,
     "to keep the platform's grade, set it manually with --points",
   ],
   "upload-capped": ({ points, max }: { points: number; max: number }) => [

@@ -21,9 +21,9 @@ test("levels that would be weaker than the chosen one are not reported as missin
   expect(missing).toEqual(["level A: no bwrap", "level B: no podman"]);
 });
 
-test("if no isolation level works, the error explains each, and names the level for trusted code", async () => {
+test("if no sandbox level works, the error explains each, and names the level for trusted code", async () => {
   await expect(chooseLevel(undefined, false, machine(bare))).rejects.toThrow(
-    /^no isolation level .*:\n {2}level A: bwrap is not installed\n {2}level B: podman .*\n {2}level C: only root .*\n {2}level D: .* --i-trust-this-code to grade-class$/,
+    /^no sandbox level .*:\n {2}level A: bwrap is not installed\n {2}level B: podman .*\n {2}level C: only root .*\n {2}level D: .* --i-trust-this-code to grade-class$/,
   );
   await expect(chooseLevel("D", false, machine({}))).rejects.toThrow(
     /^level D is not available:\n.*--i-trust-this-code to grade-class$/,

@@ -39,6 +39,8 @@ export function classFolder(dir: string) {
     history: join(dir, "history.json"),
     /** Every grade that was published. */
     published: join(dir, "published.json"),
+    /** What only this copy of the class has seen and written. Git ignores it. */
+    local: join(dir, ".local"),
     report: join(dir, "report"),
     /** Files for other systems. */
     exports: join(dir, "exports"),

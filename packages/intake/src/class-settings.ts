@@ -54,6 +54,18 @@ function parsedString(read: (text: string) => string, wrongType: string) {
 
 const deadline = parsedString(parseDateTime, 'write a date, such as "2026-12-01"');
 
+const lateHint = 'write the late policy, as in { "percentADay": 10 }';
+const lateFields = {
+  /** The grace period after the deadline, in minutes. */
+  graceMinutes: numberWithUnit("minutes", (n) => n.nonnegative("write 0 or more minutes")).optional(),
+  /** The percentage deducted per day late. Partial days round up. */
+  percentADay: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).optional(),
+  /** The most that late days can cost, as a percentage. */
+  maxPercent: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).optional(),
+  /** Work that is more than this many days late gets no points. */
+  closedAfterDays: numberWithUnit("days", (n) => n.nonnegative("write 0 or more days")).optional(),
+};
+
 /** One task of a class. */
 export const taskSettingsSchema = settingsObject(
   {
@@ -65,6 +77,8 @@ export const taskSettingsSchema = settingsObject(
     extensions: z
       .record(z.string(), deadline, 'write students with their deadlines, as in { "s1001": "2026-12-08" }')
       .optional(),
+    /** The parts of the late policy that differ from the class's. */
+    late: settingsObject(lateFields, lateHint).optional(),
     /** The assignment's name in the platform's gradebook, if it doesn't identify the task. */
     column: z.string('write the name of the assignment, such as "Homework 1"').optional(),
     /** Points by requirement id, which replace those in the exercise's test files. */
@@ -97,16 +111,11 @@ const createRawSettingsObject = (resolveTask: TaskResolver) =>
     ),
     late: settingsObject(
       {
-        /** The grace period after the deadline, in minutes. */
-        graceMinutes: numberWithUnit("minutes", (n) => n.nonnegative("write 0 or more minutes")).default(0),
-        /** The percentage deducted per day late. Partial days round up. */
-        percentADay: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).default(0),
-        /** The most that late days can cost, as a percentage. */
-        maxPercent: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).optional(),
-        /** Work that is more than this many days late gets no points. */
-        closedAfterDays: numberWithUnit("days", (n) => n.nonnegative("write 0 or more days")).optional(),
+        ...lateFields,
+        graceMinutes: lateFields.graceMinutes.default(0),
+        percentADay: lateFields.percentADay.default(0),
       },
-      'write the late policy, as in { "percentADay": 10 }',
+      lateHint,
     ).default({ graceMinutes: 0, percentADay: 0 }),
     /** Which attempt counts when a student submits several. */
     attempt: z.preprocess(normalizePolicy, z.enum(attemptNames, 'write "latest", "best" or "last on time"')).optional(),
@@ -203,6 +212,11 @@ export function settingsFor(settings: ClassSettings, student: string): ClassSett
     return [id, extension && isExtension(extension, task.due) ? { ...task, due: extension } : task];
   });
   return { ...settings, tasks: Object.fromEntries(tasks) };
+}
+
+/** The class's late policy, with what a task sets for itself. */
+export function latePolicyOf({ late, tasks }: ClassSettings, task: string): ClassSettings["late"] {
+  return Object.assign({}, late, tasks[task]?.late);
 }
 
 /** Whether a student's deadline is later than the class's. Both have UTC offsets. */
@@ -307,7 +321,7 @@ function requireTasks(
 }
 
 /** Lists warnings about settings that are valid but probably unintended. */
-function* listWarnings({ timeZone, tasks, late: { percentADay: cost } }: RawSettings): Generator<string> {
+function* listWarnings({ timeZone, tasks, late }: RawSettings): Generator<string> {
   const deadlines = Object.values(tasks).flatMap(({ due, extensions = {} }) =>
     [due ?? [], Object.values(extensions)].flat(),
   );
@@ -332,8 +346,10 @@ function* listWarnings({ timeZone, tasks, late: { percentADay: cost } }: RawSett
 
   // A value such as 0.1 probably means 10%.
   const percentOf = (share: number) => Number((share * 100).toFixed(2));
-  if (cost > 0 && cost < 1)
-    yield `each late day costs ${cost}% of the points. If you mean ${percentOf(cost)}%, write that.`;
+  const costs = [late, ...Object.values(tasks).map((task) => task.late)].map((policy) => policy?.percentADay ?? 0);
+  for (const cost of costs)
+    if (cost > 0 && cost < 1)
+      yield `each late day costs ${cost}% of the points. If you mean ${percentOf(cost)}%, write that.`;
   for (const [task, { worth }] of Object.entries(tasks))
     if (worth < 1) yield `full points for ${task} are worth ${worth}. If you mean ${percentOf(worth)}, write that.`;
 }

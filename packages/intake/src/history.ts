@@ -22,6 +22,10 @@ const arrivalSchema = z.strictObject({
   student: z.string().optional(),
   /** The tasks and students that the download is for, even those who submitted nothing. No `students` means all. */
   covers: z.strictObject({ tasks: z.array(z.string()), students: z.array(z.string()).optional() }).optional(),
+  /** Each task's deadline when the download arrived, which is what its marks of lateness refer to. */
+  deadlines: z.record(z.string(), z.string()).optional(),
+  /** The instructor has taken this emailed work back. The file stays, and counts for nothing. */
+  isWithdrawn: z.literal(true).optional(),
   /** `forget` has deleted the file, and passing it again mustn't bring it back. */
   isForgotten: z.literal(true).optional(),
 });
@@ -45,8 +49,14 @@ const historySchema = z.strictObject({
 });
 type History = z.infer<typeof historySchema>;
 
-export function readHistory({ history, collected }: ClassFolder): History {
-  if (existsSync(history)) return readData(history, historySchema);
+export function readHistory({ history, collected, local }: ClassFolder): History {
+  const ownEdits = join(local, "edits.json");
+  if (existsSync(history)) {
+    const shared = readData(history, historySchema);
+    return existsSync(ownEdits)
+      ? { ...shared, edits: { ...shared.edits, ...readData(ownEdits, historySchema.shape.edits) } }
+      : shared;
+  }
 
   const collectedAt = statSync(collected, { throwIfNoEntry: false })?.mtimeMs;
   return { schema: "workbook.history/1", downloads: {}, aliases: [], collectedAt, edits: {}, removedTasks: {} };
@@ -63,7 +73,11 @@ export function updateHistory(folder: ClassFolder, change?: (history: History) =
     history.edits[basename(file)] = { hash: hashFile(file), at: findEditTime(folder, file) };
 
   change?.(history);
-  writeData(folder.history, historySchema.parse(history));
+
+  // Any two changes to the settings would conflict in Git over their hash.
+  const { "class.json": settingsEdit, ...edits } = history.edits;
+  writeData(join(folder.local, "edits.json"), { "class.json": settingsEdit });
+  writeData(folder.history, historySchema.parse({ ...history, edits }));
 }
 
 /** Lists the stored downloads, the oldest first. A linked folder may be gone. */

@@ -1,13 +1,14 @@
 /** Internal: the public names, and those that only `classroom` needs. */
 
 export { createSourceTest } from "./class-folder.ts";
-export { expandTaskName, findClassTask, isExtension, parseClassTime } from "./class-settings.ts";
+export { expandTaskName, findClassTask, isExtension, latePolicyOf, parseClassTime } from "./class-settings.ts";
 export { isEarlier } from "./collect/attempt-order.ts";
 export { collectDelivery, isWorkOf } from "./collect/collect.ts";
 export { findEditedSubmissions } from "./collect/edited-submissions.ts";
 export { isSourceName } from "./collect/file-names.ts";
 export { listUploads } from "./collect/find-sources.ts";
 export { findUpload } from "./collect/platforms.ts";
+export { revertMisattributed } from "./collect/stored-attempts.ts";
 export { isRosterEdited, readEveryone, recordAliases } from "./collect/stored-tables.ts";
 export { problemsOf, reasonOf, toStoredSentence, updatePhrases } from "./compat/stored-sentences.ts";
 export { hashFile, hasSameContents, saveFile } from "./files.ts";

@@ -47,13 +47,14 @@ test("a student's folder gets its score, then one run for its one bug with the l
   expect((await inThisProcess("review", "00", dir)).err).toContain(`has no work for ${task}`);
   cpSync(join(root, "solutions", task, "src"), dir, { recursive: true });
   writeFileSync(join(dir, "shop.ts"), readFileSync(join(dir, "shop.ts"), "utf8").replace("this.shipped.add(id);", ""));
-  const { out, page } = await review(dir, "--level", "D", "--i-trust-this-code");
+  const { out, page } = await review(dir, "--questions", "--level", "D", "--i-trust-this-code");
   expect(out).toContain(`${task}: 30 of 100 points`);
   expect(page).toMatch(
     /30 of 100<\/h2>.*Fails once: [^<]*Also (heard, hasty|hasty, heard)\..*<td class="line">18<\/td>/s,
   );
   expect(page).toMatch(/class="failed">[^/]*\/span><b>once<.*class="passed">[^/]*\/span><b>shipped</s);
   expect(page).toContain('"path":[{"file":"shop.ts"');
+  expect(page).toMatch(/ask about its failure instead\. Start at <a href="#00-warm-up-\w+">Rule 1/);
   expect(page.match(/<img /g)).toHaveLength(1);
   expect((await inThisProcess("review", "00", dir, "--level", "D")).err).toContain("--i-trust-this-code");
 });
@@ -70,4 +71,23 @@ test("two submissions with the same name get two pages, each titled by its path"
     files.add(file);
   }
   expect(files.size).toBe(2);
+});
+
+test("passing code gets the same questions each time, with folded answers", async () => {
+  const ask = async () => {
+    const { page } = await review(
+      join(root, "solutions", task, "src"),
+      "--questions",
+      "--level",
+      "D",
+      "--i-trust-this-code",
+    );
+    return page.match(/<h3>Question \d.*?<\/summary>/gs);
+  };
+  const questions = await ask();
+  expect(questions?.join()).toMatch(
+    /shop\.ts:\d+.*only once.*<del>.*<details name="answer"><summary>Answer: one such run/s,
+  );
+  expect(await ask()).toEqual(questions);
+  expect((await inThisProcess("review", "00", "--questions")).err).toContain("--questions needs a student's folder");
 });

@@ -27,6 +27,7 @@ import {
   readDownloaded,
   rejectDates,
 } from "./downloaded-table.ts";
+import { excusedMark, listConfiguredColumns } from "./excused.ts";
 import { emptyGrade, findGradeColumn, matchRows, parseNumber } from "./worksheet.ts";
 
 /** A column after the grades were written into it. */
@@ -79,7 +80,15 @@ export interface ReturnedTable {
 }
 
 /** A table before it is written. Its `file` is a name below the folder of exports. */
-export type FilledTable = ReturnedTable & { readonly bytes: Buffer };
+export type FilledTable = ReturnedTable & { readonly bytes: Buffer; readonly cells: readonly FilledCell[] };
+
+/** An empty cell has the text "", however the platform writes it. */
+export interface FilledCell extends Change {
+  readonly task: string;
+  readonly outOf: number;
+  /** True if it had our current points already. */
+  readonly isOurs: boolean;
+}
 
 /**
  * Writes a class's grades into a platform's gradebook.
@@ -94,10 +103,7 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
   const assignments = findAssignmentColumns(table, form);
   rejectDates(table, assignments);
 
-  const configuredColumns = Object.entries(data.settings.tasks).flatMap(([task, { column }]) =>
-    column ? [[task, column] as const] : [],
-  );
-  const choices = new Map([...configuredColumns, ...parseTaskArgs(data.tasks, columns)]);
+  const choices = new Map([...listConfiguredColumns(data.settings), ...parseTaskArgs(data.tasks, columns)]);
   const columnByTask = chooseColumns(file, data.tasks, assignments, choices);
 
   const nonPointsColumn = [...columnByTask.values()].find(({ isOtherForm }) => isOtherForm);
@@ -179,8 +185,7 @@ export function fillWorksheet(data: ClassData, task: string, file: string, tell:
   return { ...filledTable, file: `moodle/${task}.csv`, bytes, withoutColumn: [], participants };
 }
 
-/** Values that must not be overwritten: Canvas's `EX` for excused, and `N/A` for not assigned. */
-const excusedMark = /^(ex|n\/a)$/i;
+const toText = (cell: string) => (emptyGrade.test(cell) ? "" : cell);
 
 /** Writes the points of each task into its column, in the rows of these students. */
 function fillColumns(
@@ -189,10 +194,12 @@ function fillColumns(
   columnByTask: ReadonlyMap<string, Column>,
   students: ReadonlyMap<string[], string>,
 ) {
-  const columns = [...columnByTask].map(([task, column]) => fillColumn(data, table, task, column, students));
+  const filled = [...columnByTask].map(([task, column]) => fillColumn(data, table, task, column, students));
+  const columns = filled.map(({ cells: _, ...column }) => column);
+  const cells = filled.flatMap((column) => column.cells);
   const matchedIds = new Set(students.values());
   const absent = data.students.map(({ id }) => id).filter((id) => !matchedIds.has(id));
-  return { columns, withoutColumn: data.tasks.filter((task) => !columnByTask.has(task)), absent };
+  return { columns, cells, withoutColumn: data.tasks.filter((task) => !columnByTask.has(task)), absent };
 }
 
 function fillColumn(
@@ -201,7 +208,7 @@ function fillColumn(
   task: string,
   column: Column,
   students: ReadonlyMap<string[], string>,
-): FilledColumn {
+): FilledColumn & Pick<FilledTable, "cells"> {
   const { index, name, limit = "", skipsExtraCredit } = column;
   if (limit !== "" && parseNumber(limit) === undefined)
     throw new Error(`${table.file}: ${name} is out of "${limit}", which is not a number; export the gradebook again`);
@@ -213,6 +220,7 @@ function fillColumn(
   const replaced: Change[] = [];
   const kept: Change[] = [];
   const capped = [];
+  const cells: FilledCell[] = [];
   let written = 0;
   for (const [row, student] of students) {
     const before = row[index] ?? "";
@@ -225,6 +233,8 @@ function fillColumn(
     const after = formatGradeCell(before, points, column);
     row[index] = after;
     if (points !== undefined) written++;
+    const isOurs = points !== undefined && after === before;
+    cells.push({ student, task, outOf, isOurs, before: toText(before), after: toText(after) });
 
     if (emptyGrade.test(before)) continue;
     if (after !== before) replaced.push({ student, before, after });
@@ -232,7 +242,7 @@ function fillColumn(
   }
 
   const scale = outOf === worth ? undefined : { from: worth, to: outOf };
-  return { task, column: name, written, scale, replaced, kept, ...(capped.length > 0 && { capped }) };
+  return { task, column: name, written, scale, replaced, kept, cells, ...(capped.length > 0 && { capped }) };
 }
 
 /** The new text of a grade's cell. */

@@ -171,7 +171,7 @@ function requirementTable(data: ClassData, form?: CsvForm): string {
     requirement: ({ record }) => record?.id,
     title: ({ record }) => record?.title,
     visibility: ({ record }) => record?.visibility,
-    status: ({ record, grade }) => (record ?? grade)?.status,
+    status: ({ record, grade, gap }) => record?.status ?? (gap === "excused" ? gap : grade?.status),
     points: ({ record }) => record?.points,
     "out of": ({ record }) => record?.outOf,
   };
@@ -222,13 +222,13 @@ export function canvasTable(data: ClassData, form?: CsvForm): string {
   };
 
   const limits = { id: "", name: "    Points Possible" };
-  return renderTable({ ...people, ...taskColumns(data) }, [limits, ...data.students], form);
+  return renderTable({ ...people, ...taskColumns(data, data.excuseFor) }, [limits, ...data.students], form);
 }
 
 /** A column for each task. A row without a student has the full points. */
-function taskColumns(data: ClassData): Columns<Student> {
+function taskColumns(data: ClassData, excuseFor?: ClassData["excuseFor"]): Columns<Student> {
   const cellOf = (id: string, task: string) =>
-    id === "" ? worthOf(data, task) : exportedPoints(getStanding(data, id, task));
+    id === "" ? worthOf(data, task) : (excuseFor?.(id, task)?.mark ?? exportedPoints(getStanding(data, id, task)));
   return Object.fromEntries(data.tasks.map((task) => [task, ({ id }) => cellOf(id, task)]));
 }
 

@@ -177,7 +177,7 @@ export function returnToMoodle(
 
 function writeTables(dir: string, tables: readonly FilledTable[]): ReturnedTable[] {
   const folder = classFolder(dir);
-  return tables.map(({ file: name, bytes, ...table }, index) => {
+  return tables.map(({ file: name, bytes, cells: _, ...table }, index) => {
     // Moodle writes a table for each group.
     const number = tables.slice(0, index + 1).filter(({ file }) => file === name).length;
     const file = join(folder.exports, number === 1 ? name : name.replace(/(?=\.csv$)/, `-${number}`));

@@ -54,7 +54,7 @@ async function gradeCode(job: Job, options: JobOptions): Promise<JobOutcome> {
 
 /**
  * Grades a student's own tests by the share of mutants (buggy implementations) that they catch. The tests always run in
- * the bubblewrap sandbox, whatever the job's isolation level, and aren't run if it's unavailable.
+ * the bubblewrap sandbox, whatever the job's sandbox level, and aren't run if it's unavailable.
  */
 async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Promise<JobOutcome> {
   const startMs = performance.now();

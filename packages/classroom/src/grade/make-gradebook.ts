@@ -7,8 +7,9 @@ import {
   isPast,
   lastMoment,
   lastOnTime,
+  latePolicyOf,
   settingsFor,
-} from "@workbook/intake";
+} from "@workbook/intake/internal";
 import { type Grade, type Gradebook, type Override, overrideFor } from "./gradebook.ts";
 import type { Result } from "./results.ts";
 import { applyWeights } from "./weights.ts";
@@ -135,8 +136,10 @@ export function computeLateness(
   task: string,
   { handedIn }: Pick<Attempt, "handedIn">,
   points: number,
-  { tasks, late, timeZone }: ClassSettings,
+  settings: ClassSettings,
 ): Pick<Grade, "lateDays" | "penalty" | "isTimeUnknown"> {
+  const { tasks, timeZone } = settings;
+  const late = latePolicyOf(settings, task);
   const deadline = tasks[task]?.due;
   const onTime = { lateDays: 0, penalty: 0 };
   if (deadline === undefined) return onTime;

@@ -220,7 +220,7 @@ export function createResult(
   };
 }
 
-/** The isolation level to use, and why no stronger one is. */
+/** The sandbox level to use, and why no stronger one is. */
 export interface ChosenLevel {
   readonly level: SandboxLevel;
   readonly sentence: string;
@@ -232,7 +232,7 @@ const consentHint =
   "it has no sandbox; if you trust the code as much as your own, pass --i-trust-this-code to grade-class";
 
 /**
- * Picks the requested isolation level, or the strongest available. It never falls back to no isolation without consent.
+ * Picks the requested sandbox level, or the strongest available. It never falls back to no isolation without consent.
  *
  * @param requestedLevel the level to use; defaults to the strongest available
  * @param trusted true if the code is trusted, so that it may run as the grader's own user
@@ -255,7 +255,7 @@ export async function chooseLevel(
   if (!chosenProbe) {
     const heading = requestedLevel
       ? `level ${requestedLevel} is not available:`
-      : "no isolation level for untrusted code is available here:";
+      : "no sandbox level for untrusted code is available here:";
     throw new Error([heading, ...listReasons(candidates)].join("\n  "));
   }
 

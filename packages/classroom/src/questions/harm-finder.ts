@@ -11,8 +11,8 @@ import { harmlessProperties } from "./harmless.ts";
 
 /** Work is counted in states, and never in time, so that every machine finds the same questions. */
 const work = { perExecution: 6, perSearch: 800, perEdit: 10_000, toPlanRequirement: 7_000 };
-/** A longer run is too much to describe aloud. */
-const maxEvents = 20;
+/** A shorter run only restates the edit, and a longer one is too much to describe aloud. */
+const events = { min: 3, max: 20 };
 
 export interface Harm {
   readonly search: SmallSearch;
@@ -77,7 +77,8 @@ export class HarmFinder {
 
       const harm = await this.shorten(found, edit);
       const needsMishap = harm === found || (await this.passesInOrder(harm));
-      return needsMishap && harm.record.steps <= maxEvents ? harm : undefined;
+      const { steps } = harm.record;
+      return needsMishap && steps >= events.min && steps <= events.max ? harm : undefined;
     }
     return undefined;
   }

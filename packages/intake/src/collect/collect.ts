@@ -9,11 +9,19 @@ import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exerciseIds, findExercises, findRoot } from "@workbook/grading";
 import { type ClassFolder, classFolder } from "../class-folder.ts";
-import { type ClassSettings, readClassSettings, settingsFor, sharesDeadline, zoneOf } from "../class-settings.ts";
+import {
+  type ClassSettings,
+  isExtension,
+  latePolicyOf,
+  readClassSettings,
+  settingsFor,
+  sharesDeadline,
+  zoneOf,
+} from "../class-settings.ts";
 import { type CollectedSubmission, type Collection, collectionSchema } from "../collection.ts";
 import { problemsOf } from "../compat/stored-sentences.ts";
 import { writeData } from "../files.ts";
-import { findEditTime, listArrivals, updateHistory } from "../history.ts";
+import { type Arrival, findEditTime, listArrivals, updateHistory } from "../history.ts";
 import { grouped, memoize, unique } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { describeProblem, type Problem, storeProblems, storeReason } from "../problems/problem.ts";
@@ -64,7 +72,7 @@ export async function collectClass(
   return collection;
 }
 
-interface DeliveryToCollect extends Delivery {
+interface DeliveryToCollect extends Delivery, Pick<Arrival, "deadlines"> {
   readonly from: string;
   readonly task: string | undefined;
   readonly isAssignment: boolean;
@@ -271,7 +279,9 @@ function findOrphanedWork(
 
   return orphans.map(({ student, task, source }): Unmatched => {
     const name = names.get(student) ?? "";
-    const perhaps = [...people.perhaps(`${student} ${name}`), ...(name === "" ? newcomers : [])];
+    // Only a newcomer can be the same person under a new id.
+    const namesakes = people.perhaps(`${student} ${name}`);
+    const perhaps = newcomers.filter((id) => name === "" || namesakes.includes(id));
     return { source: `the work of ${student}`, path: source, task, perhaps, reason: { code: "left-roster" } };
   });
 }
@@ -294,8 +304,9 @@ async function collectStudent(student: string, scan: DownloadScan, { folder, set
       continue;
     }
 
-    const isExtended = due !== settings.tasks[task]?.due;
-    const deadline = { due, isExtended, late: settings.late, hasMarks: scan.hasMarks };
+    const isPostponed = due !== undefined && isExtension(due, scan.delivery.deadlines?.[task]);
+    const isExtended = isPostponed || due !== settings.tasks[task]?.due;
+    const deadline = { due, isExtended, late: latePolicyOf(settings, task), hasMarks: scan.hasMarks };
     const folders = { folder: folder.submission(student, task), ofClass: folder };
 
     const mayHoldTask = canHold(task, tasks, settings);

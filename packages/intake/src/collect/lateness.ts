@@ -20,7 +20,7 @@ export type SubmissionTime = Pick<Attempt, "handedIn" | "markedLate"> & { readon
 /** The deadline, and the rules for late work. */
 export interface Deadline {
   readonly due: string | undefined;
-  /** Whether `due` is an extension, which the platform may not know about. */
+  /** Whether `due` is an extension, or was postponed since the download. A mark may then refer to another date. */
   readonly isExtended: boolean;
   readonly late: ClassSettings["late"];
   /** Whether the platform marked any work in this download as late. */

@@ -1,7 +1,7 @@
 /** What happens during a term. Each action changes the model, and types the command that an instructor would. */
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { lookAt, readClass } from "@workbook/classroom";
+import { classFolder, lookAt, readClass, readPublished } from "@workbook/classroom/internal";
 import fc from "fast-check";
 import { expect } from "vitest";
 import { contentsOf } from "../../../intake/src/files.ts";
@@ -55,6 +55,16 @@ async function download(model: Model, course: Course, concerns?: Student): Promi
   };
 }
 
+async function uploadAndDownload(model: Model, course: Course): Promise<Outcome> {
+  const path = model.platform === "moodle" ? `moodle/${first}.csv` : "canvas-gradebook.csv";
+  const table = readFileSync(join(course.dir, "exports", path), "utf8");
+  const rows = table.trimEnd().split("\n").slice(-model.enrolled.length);
+
+  for (const [index, student] of model.enrolled.entries())
+    student.platformGrade = rows[index]!.replace(/"[^"]*"/g, "").split(",")[4]!;
+  return download(model, course);
+}
+
 async function decide(student: Student, cause: "override" | "settings", output: Promise<string>): Promise<Outcome> {
   return { output: await output, concerns: student, causeFor: () => cause };
 }
@@ -106,14 +116,45 @@ const actions = {
     return download(model, course);
   },
 
-  async uploadAndDownload(_, model, course) {
-    const path = model.platform === "moodle" ? `moodle/${first}.csv` : "canvas-gradebook.csv";
-    const table = readFileSync(join(course.dir, "exports", path), "utf8");
-    const rows = table.trimEnd().split("\n").slice(-model.enrolled.length);
+  uploadAndDownload: (_, model, course) => uploadAndDownload(model, course),
 
-    for (const [index, student] of model.enrolled.entries())
-      student.platformGrade = rows[index]!.replace(/"[^"]*"/g, "").split(",")[4]!;
-    return download(model, course);
+  /** The instructor types a grade into the platform, preferably one that the class has published before. */
+  async editOnPlatform(action, model, course) {
+    const outcome = await uploadAndDownload(model, course);
+    const student = pick(
+      model.enrolled.filter((one) => model.gradeOf(one) !== undefined && one.platformGrade),
+      action,
+    )!;
+    const uploaded = student.platformGrade!;
+    const { values } = readPublished(classFolder(course.dir)).grades!.find(
+      (one) => one.student === course.idOf(student),
+    )!;
+    student.platformGrade = `${values.find(({ points }) => points !== null && `${points}` !== uploaded)?.points ?? 0.5}`;
+    await download(model, course);
+
+    const reason = { code: "upload-replaces", before: student.platformGrade, after: uploaded };
+    expect(lookAt(readClass(course.dir))).toContainEqual(
+      expect.objectContaining({ student: course.idOf(student), reason }),
+    );
+    await uploadAndDownload(model, course);
+    return outcome;
+  },
+
+  async emailAndWithdraw(action, model, course) {
+    const student = pick(model.enrolled, action)!;
+    const attachment = await course.email({ ...student, downloaded: new Set() }, action.points);
+    const readPage = () => readFileSync(join(course.dir, `report/students/${course.idOf(student)}.html`), "utf8");
+    const emailedCode = `// ${student.index} on ${model.today}`;
+    await type("class", course, attachment, "--student", nameOf(student));
+    expect(readPage()).toContain(emailedCode);
+
+    const outcome = await decide(
+      student,
+      "settings",
+      type("class", course, "--student", nameOf(student), "--withdraw"),
+    );
+    expect(readPage()).not.toContain(emailedCode);
+    return outcome;
   },
 
   passAgain: (_, __, course) => expectNoChange(course, () => type("class", course, course.copyDownloads())),

@@ -111,7 +111,7 @@ export function expectUnusedWorkListed({ model, grades, reasonsFor }: View): voi
   }
 }
 
-/** Nobody types a grade into the model's platform, and all of its uploads belong to students. */
+/** No edit on the model's platform outlasts its action, and all of its uploads belong to students. */
 export function expectNoFalseAlarms({ grades, reasonsFor }: View): void {
   const codes = [...grades.keys()].flatMap(reasonsFor).map(({ code }) => code);
   const falseAlarms = ["upload-replaces", "not-in-upload", "attempts-differ", "refused", "remark"];

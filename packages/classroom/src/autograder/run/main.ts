@@ -2,12 +2,14 @@
  * The autograder's entry point: grades the submission in this container with the class grader, and writes the results
  * for the platform.
  */
+
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exerciseIds, findRoot, type SandboxLevel } from "@workbook/grading";
 import { readLesson, versionOf } from "@workbook/grading/course";
 import { type CollectedSubmission, collectOne, openSource, readData, readStarter, zoneOf } from "@workbook/intake";
+import { latePolicyOf } from "@workbook/intake/internal";
 import { computeGrade, roundPoints } from "../../grade/make-gradebook.ts";
 import { chooseLevel, createResult, type Job, Pool } from "../../grade/pool.ts";
 import type { Result } from "../../grade/results.ts";
@@ -76,7 +78,12 @@ async function collectSubmission(): Promise<CollectedSubmission> {
     told: task,
     starterOf: (id: string) => readStarter(root, id),
   };
-  const deadline = { due: settings.tasks[task]?.due, isExtended: false, late: settings.late, hasMarks: false };
+  const deadline = {
+    due: settings.tasks[task]?.due,
+    isExtended: false,
+    late: latePolicyOf(settings, task),
+    hasMarks: false,
+  };
   const request = { student: source.student, task, tasks, deadline, folder: dir, earlier: undefined };
 
   const submission = await collectOne(request, [{ source, ...openedSource }]);

@@ -11,21 +11,23 @@ export function renderCharts(summary: TaskSummary): Html {
   return html`<div class="charts">
 <div><h3>Scores</h3><p class="muted">${describeScores(summary)}</p>
 <div class="columns">${renderBars(scores, ({ from }) => from)}</div></div>
-<div><h3>Where students stopped</h3><p class="muted">The first step of the lesson that doesn't pass.</p>
+<div><h3>Where students stopped</h3><p class="muted">The step that teaches the first broken rule.</p>
 <div class="rows">${renderBars(steps, ({ label }) => renderCodeSpans(label))}</div></div></div>`;
 }
 
 function describeScores({ grades, standings, late, worth }: TaskSummary): string {
-  const points = grades.map(({ final }) => final).sort((left, right) => left - right);
-  if (points.length === 0) return "There are no grades yet.";
+  const points = grades
+    .flatMap(({ status, final }) => (status === "graded" ? final : []))
+    .sort((left, right) => left - right);
+  if (points.length === 0) return "No work has been graded yet.";
 
-  const average = (values: number[]) => roundPoints(values.reduce((sum, value) => sum + value) / values.length);
+  const average = (values: number[]) => values.reduce((sum, value) => sum + value) / values.length;
   const middle = points.slice(Math.ceil(points.length / 2) - 1, Math.floor(points.length / 2) + 1);
   const emptyCount = standings.length - grades.length;
   return joinParts(
     " · ",
-    `Median ${average(middle)} of ${worth}`,
-    `mean ${average(points)}`,
+    `${points.length} graded: median ${roundPoints(average(middle))} of ${worth}`,
+    `mean ${average(points).toFixed(1)}`,
     late.students.length > 0 && `${late.students.length} late`,
     emptyCount > 0 && `${emptyCount} without a grade`,
   );

@@ -21,7 +21,7 @@ ${renderMisconceptions(summary.misconceptions, report)}${renderHardest(summary, 
   }));
 
   const links = html`<span class="muted">${plural(students.length, "student")},
-graded at isolation level ${gradebook.level}</span>
+graded at sandbox level ${gradebook.level}</span>
 <nav><a href="#roster">Roster</a> <a href="similarity.html">Similar submissions</a></nav>`;
   const body = html`${renderDecisions(report, issues)}
 ${renderTabBar("Tasks", tabs)}${renderPanels(tabs)}${renderRoster(report, summaries, issues)}`;

@@ -48,7 +48,7 @@ export function summarizeTask(report: Report, task: string) {
     grades,
     scores,
     late: { id: `${task}-late`, label: "Late", students: listIds(grades.filter(({ lateDays }) => lateDays > 0)) },
-    steps: groupByStep(task, standings, getMaterials(report, task).lesson),
+    steps: groupByStep(task, standings, report),
     // A task that grades students' tests has none, because the lesson's rules are about implementations.
     misconceptions: isTests(task) ? [] : findMisconceptions(report, standings),
   };
@@ -58,8 +58,9 @@ function listIds(items: readonly { readonly student: string }[] = []): string[] 
   return items.map(({ student }) => student);
 }
 
-function groupByStep(task: string, standings: readonly Standing[], { steps }: Lesson): StudentGroup[] {
-  const groups = grouped(standings, (standing) => findStop(standing, steps));
+function groupByStep(task: string, standings: readonly Standing[], report: Report): StudentGroup[] {
+  const { steps } = getMaterials(report, task).lesson;
+  const groups = grouped(standings, (standing) => findStop(standing, steps, report));
   const toGroup = (stop: ReturnType<typeof findStop>, label: string) => ({
     id: `${task}-stop-${stop}`,
     label,
@@ -77,14 +78,18 @@ function groupByStep(task: string, standings: readonly Standing[], { steps }: Le
   ];
 }
 
-/** The index of the first step that doesn't pass, or why there is none. */
-function findStop({ grade, records }: Standing, steps: Lesson["steps"]) {
+/** The index of the step that teaches the broken rule, or else of the first that doesn't pass, or why there is none. */
+function findStop({ grade, records }: Standing, steps: Lesson["steps"], report: Report) {
   if (grade?.status !== "graded" || records.length === 0) return "ungraded";
   if (describeLoadFailure(records) !== "") return "load";
   if (records.every(({ status }) => status === "passed")) return "done";
 
   const step = findCurrentStep(steps, records);
-  return step ? steps.indexOf(step) : "other";
+  if (!step) return "other";
+
+  const [{ rules = [] } = {}] = listCauses(report, records);
+  const teachers = steps.filter(({ requirements }) => Object.values(requirements).some((rule) => rules.includes(rule)));
+  return steps.indexOf(findCurrentStep(teachers, records) ?? teachers[0] ?? step);
 }
 
 /** Lists the most common first. */

@@ -63,7 +63,7 @@ function renderQuestion({ edit, source, guarantee, answer }: Question): Html {
   if (after.length > contextLines + 2) after.splice(contextLines, after.length, "    …");
 
   return html`<p class="advice">${change} in your <code>${file}:${line}</code>, this guarantee can break:
-<b>${renderCodeSpans(guarantee)}</b> Describe a run in which it does.</p>
+<b>${renderCodeSpans(guarantee)}</b> Describe a run that breaks it.</p>
 <pre>${before.join("\n")}<del>${removed}</del>${insert && html`<ins>${insert}</ins>`}${after.join("\n")}</pre>
 <p class="muted">These nodes are enough: ${answer.run?.nodes.join(", ")}.</p>`;
 }

@@ -21,6 +21,7 @@ const gapLabels: Readonly<Record<Gap, string>> = {
   "not due": "not due yet",
   "not collected since due": "not graded yet",
   "not graded": "not graded yet",
+  excused: "excused",
   refused: "no points yet",
   "no verdict": "no verdict yet",
 };
@@ -53,7 +54,7 @@ function pointsText(grade: Grade, { gap, records }: Standing): string {
 
   const messages = {
     graded: [`${roundPoints(points)} of 100 points as graded.`, describeScaling(records), lateness && cost],
-    missing: [gap ? "Nothing has been collected yet." : "Nothing was submitted."],
+    missing: [gap && gap !== "excused" ? "Nothing has been collected yet." : "Nothing was submitted."],
     fault: ["The grader reached no verdict.", !override && "Your instructor will look at it."],
     refused: [],
   };

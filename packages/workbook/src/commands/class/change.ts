@@ -31,6 +31,7 @@ export async function changeClass(
     let revision: Revision | undefined;
     try {
       classroom.updateHistory(folder);
+      classroom.completeRecords(folder);
       const listSavedEdits = classroom.saveEditedSubmissions(folder);
       revision = await record(folder);
       listEdits = listSavedEdits;
@@ -40,6 +41,7 @@ export async function changeClass(
     }
 
     classroom.updateHistory(folder);
+    classroom.writeGitFiles(folder);
     createPrinter(options)(describeSettings());
     const hasGrades = revision?.gradebook !== undefined || existsSync(folder.gradebook);
     if (!revision || !hasGrades) return undefined;

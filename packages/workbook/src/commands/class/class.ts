@@ -10,21 +10,28 @@ import { printJson } from "@workbook/course/internal/json";
 import { printable } from "@workbook/diagram";
 import { isInside } from "@workbook/launcher/internal/files";
 import { Command } from "commander";
-import { bold, dim } from "../../colours.ts";
+import { bold, dim, yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
 import { setStatusLine } from "../../print.ts";
 import { changeClass } from "./change.ts";
 import type { KeepOptions } from "./changed-grader.ts";
 import { addFormatOptions, type FormatOptions, toCsvForm, toFormats } from "./export.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grade-class.ts";
-import { createPrinter, displayPath, formatLines, type Print } from "./messages.ts";
+import { createPrinter, displayPath, formatLines, type Print, withName } from "./messages.ts";
 import { acceptGrades, recordStudentChanges, type StudentOptions } from "./override.ts";
 import { commentOnCluster } from "./report.ts";
-import { confirmClassOptions, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
+import {
+  confirmClassOptions,
+  confirmLatePolicy,
+  ensureSettings,
+  resolveTask,
+  type SettingsOptions,
+} from "./settings.ts";
 import { differencesText } from "./summary.ts";
 
 interface Options extends ClassOptions, SettingsOptions, StudentOptions, KeepOptions, FormatOptions {
   readonly accept?: boolean;
+  readonly withdraw?: boolean;
   readonly cluster?: string;
 }
 
@@ -57,6 +64,7 @@ export function classCommand(): Command {
     .option("--comment <TEXT>", 'a comment for the page of this student, or of all in --cluster; "" removes it')
     .option("--cluster <NAME>", "the report's cluster of failures that --comment is for, or several, as in A,B")
     .option("--handed-in <DATE>", 'when this student submitted; "" removes it')
+    .option("--withdraw", "take back this student's latest emailed work, as if you had never passed it")
     .option("--accept", "take this student off the list of those to look at; without --student, everything on it")
     .option("--keep-grades", "keep the earlier grades that a changed grader lowers; --student and --task choose some")
     .option("--no-keep-grades", "use the current grader's grades, without asking")
@@ -73,6 +81,7 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
   const formats = await toFormats(options.format ?? (options.excel ? ["grades"] : []));
   const files = await expandDownloads(paths);
   await confirmClassOptions(options);
+  await confirmLatePolicy(folder, options);
 
   const isNew = !existsSync(folder.dir);
   mkdirSync(folder.dir, { recursive: true });
@@ -82,12 +91,13 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
 
     // Buffer the messages, because an invalid option can still roll back the changes that they report.
     const messages: string[] = [];
+    const withdrawnFrom = options.withdraw ? await withdraw(folder, options, messages) : undefined;
     imported = await importFiles(folder, files, options, (text) => messages.push(text));
     const decided = await recordDecisions(folder, options, (text) => messages.push(text));
     createPrinter(options)(messages.join(""));
 
     const gradebook = await revise(folder, imported, options);
-    return gradebook && { gradebook, decided };
+    return gradebook && { gradebook, decided, withdrawnFrom };
   }).finally(() => {
     const isAbandoned = isNew && !existsSync(folder.roster);
     if (isAbandoned) rmSync(folder.dir, { recursive: true });
@@ -116,6 +126,7 @@ function requireCompleteOptions(options: Options, paths: readonly string[]): voi
   if (hasCluster && (!hasComment || hasStudent))
     throw new Error('--cluster needs --comment TEXT, and no --student; --comment "" removes the comment');
   if (needsStudent && !hasStudent) throw new Error("--comment and --handed-in need --student NAME");
+  if (options.withdraw && !hasStudent) throw new Error("--withdraw needs --student NAME");
   if (points !== undefined && (!hasStudent || lacksReason))
     throw new Error('--points needs --student NAME and --reason "…"; the student can read the reason');
   if (reason !== undefined && points === undefined)
@@ -126,8 +137,8 @@ function requireCompleteOptions(options: Options, paths: readonly string[]): voi
     );
 }
 
-function hasStudentOption({ due, points, comment, handedIn, accept, keepGrades }: Options): boolean {
-  return (due ?? points ?? comment ?? handedIn ?? accept ?? keepGrades) !== undefined;
+function hasStudentOption({ due, points, comment, handedIn, accept, keepGrades, withdraw }: Options): boolean {
+  return (due ?? points ?? comment ?? handedIn ?? accept ?? keepGrades ?? withdraw) !== undefined;
 }
 
 /** Rejects a folder that isn't a class. If the user leaves it out, the first file of a glob takes its place. */
@@ -173,6 +184,7 @@ async function importFiles(
   const leftovers = await collectDownloads(folder, (id) => setStatusLine(id));
   setStatusLine("");
   if (email) requireCollected(folder, email.path, email.student);
+  if (email) print(await holdersText(folder, email.holders));
 
   const collected = kept.flatMap(({ path }) => (leftovers.some(({ file }) => file === path) ? [] : basename(path)));
   if (email?.isNew) collected.push(...files.map((file) => basename(file)));
@@ -207,6 +219,30 @@ async function importEmailedWork(folder: ClassFolder, files: readonly string[], 
   return { student, ...(await classroom.storeEmailedWork(folder, files, student, task)) };
 }
 
+/** A group shares a file on purpose, so this is only a warning. */
+async function holdersText(folder: ClassFolder, holders: readonly string[]): Promise<string> {
+  const { readEveryone } = await import("@workbook/classroom/internal");
+  const lines = readEveryone(folder)
+    .filter(({ id }) => holders.includes(id))
+    .flatMap(({ id, name }) => [
+      `${withName(id, name)} already has the same file. If that was a mistake, take it back:`,
+      `npm run class -- ${displayPath(folder.dir)} --student ${id} --withdraw`,
+    ]);
+  return lines.length === 0 ? "" : yellow(formatLines(...lines));
+}
+
+/** Returns the student's id. */
+async function withdraw(folder: ClassFolder, { student = "", task }: Options, messages: string[]): Promise<string> {
+  const { requireStudent, withdrawEmailedWork } = await import("@workbook/classroom/internal");
+  const id = requireStudent(folder, student);
+  const name =
+    existsSync(folder.collected) && withdrawEmailedWork(folder, id, task && (await resolveTask(folder, task)));
+  if (!name) throw new Error(`${student} has no emailed work to withdraw; to overrule an upload, use --points`);
+
+  messages.push(formatLines(`withdrawn from ${student}: ${name}`));
+  return id;
+}
+
 /** Records the options about a student or a cluster. Returns the grade that they have decided on, if any. */
 async function recordDecisions(folder: ClassFolder, options: Options, print: Print): Promise<Revision["decided"]> {
   const { student, cluster, comment, points, handedIn } = options;
@@ -239,7 +275,11 @@ async function revise(folder: ClassFolder, imported: ImportResult, options: Opti
   const { due, worth, late, lateCap, column, student, cluster, accept } = options;
   const hasOption = (due ?? worth ?? late ?? lateCap ?? column ?? student ?? cluster ?? accept) !== undefined;
   const subject = hasOption || published?.grader !== gradebook.grader ? "No grade" : "Nothing";
-  if (!hasNewGrades && !hasNewFiles) print(`${subject} has changed since the last run.\n`);
+
+  // An extension can empty a grade whose points stay the same.
+  const { isOutdated } = await import("@workbook/classroom/internal");
+  const isUnchanged = !hasNewGrades && !hasNewFiles && !(published && isOutdated(folder, gradebook));
+  if (isUnchanged) print(`${subject} has changed since the last run.\n`);
   return gradebook;
 }
 

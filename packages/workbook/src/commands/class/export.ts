@@ -130,6 +130,7 @@ const pendingReasons: Readonly<Partial<Record<Gap, string>>> = {
   "not due": "not due yet, left empty",
   "not collected since due": "not collected since it was due, left empty; collect and grade it again",
   "not graded": "not graded yet, left empty; run npm run class again",
+  excused: "excused",
 };
 
 /** Says which grades are empty, and what to do about it. */

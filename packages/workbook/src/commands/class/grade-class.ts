@@ -58,7 +58,7 @@ export function addGradingOptions(command: Command): Command {
     .addOption(
       new Option(
         "--level <LEVEL>",
-        "the isolation level for submissions; by default, the strictest this machine supports",
+        "the sandbox level for submissions; by default, the strictest this machine supports",
       ).choices(["A", "B", "C", "D"]),
     )
     .option("--i-trust-this-code", "allow level D, which has no protection but Node's permission model")

@@ -109,6 +109,33 @@ export async function confirmClassOptions(options: SettingsOptions): Promise<voi
     `${flags.join(" and ")} ${flags.length === 1 ? "applies" : "apply"} to the whole class, not only to ${student}.`,
     "For one student, give an extension with --due, or set the grade with --points.",
   );
+  await confirm(warning, options);
+}
+
+/** Likewise if `--late` or `--late-cap` would change the grades of a task that the command doesn't name. */
+export async function confirmLatePolicy(folder: ClassFolder, options: SettingsOptions): Promise<void> {
+  const { late, lateCap, student } = options;
+  if ((late ?? lateCap) === undefined || student !== undefined || !existsSync(folder.gradebook)) return;
+
+  const { listRepricedTasks, readClass } = await import("@workbook/classroom/internal");
+  const data = readClass(folder.dir);
+  const isNamed = options.task !== undefined || data.tasks.length === 1;
+  const named = isNamed ? await resolveTask(folder, options.task) : undefined;
+  const change = {
+    ...(late !== undefined && { percentADay: parseNumber("--late", late) }),
+    ...(lateCap !== undefined && { maxPercent: parseNumber("--late-cap", lateCap) }),
+  };
+  const others = listRepricedTasks(data, change).filter((task) => task !== named);
+  if (others.length === 0) return;
+
+  const warning = formatLines(
+    `The late policy applies to all tasks, so this changes grades of ${others.join(" and ")}.`,
+    `For one task, add "late": ${JSON.stringify(change)} to its settings in ${displayPath(folder.settings)}.`,
+  );
+  await confirm(warning, options);
+}
+
+async function confirm(warning: string, options: SettingsOptions): Promise<void> {
   createPrinter(options)(yellow(warning));
   if (!canAsk(options) || process.env["CI"]) return;
 

@@ -55,6 +55,7 @@ export function canvasPenaltyText({ columns, absent }: ReturnedTable, { grades }
 const pendingReasons: Readonly<Partial<Record<Gap, string>>> = {
   "not due": "no grade yet, because the task is not due",
   "not collected since due": "no grade yet; download this task's submissions",
+  excused: "excused",
 };
 
 /** One line per exercise, plus lines for late work and pending grades. */
@@ -66,7 +67,8 @@ function summaryText({ gradebook, tasks, settings }: ClassData, empty: readonly 
   const lines = tasks.flatMap((task) =>
     (Object.keys(pendingReasons) as Gap[]).flatMap((why) => {
       const count = pendingGrades.filter((one) => one.task === task && one.why === why).length;
-      const when = why !== "not due" && settings.tasks[task]?.due ? " now that the deadline has passed" : "";
+      const when =
+        why === "not collected since due" && settings.tasks[task]?.due ? " now that the deadline has passed" : "";
       return count === 0 ? [] : `${bold(task)}  ${plural(count, "student")}: ${pendingReasons[why]}${when}\n`;
     }),
   );

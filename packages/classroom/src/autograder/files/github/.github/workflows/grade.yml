@@ -22,6 +22,6 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes bubblewrap
       - run: bash grade.sh
         env:
-          # For repositories of one organization, a fine-grained token: "Contents" to read, "Commit statuses" to write.
+          # For repositories of one organization, a fine-grained token: "Contents" to read, "Commit statuses" and "Issues" to write.
           # For repositories that students own, a classic token with the scope "repo".
           GH_TOKEN: ${{ secrets.SUBMISSIONS_TOKEN }}
