@@ -1,6 +1,6 @@
 /** The failure that a grade shows is known as soon as no requirement that is still running can take its place. */
 import { expect, it } from "vitest";
-import { findFailureToShow, type Standing } from "../src/plainest.ts";
+import { findFailureToShow, rankPlainness, type Standing } from "../src/plainest.ts";
 
 const steps = [{ requirements: { a: 1, secret: 1 } }, { requirements: { b: 2, c: 2 } }, { requirements: { d: 3 } }];
 const ids = ["a", "b", "c", "d", "secret"];
@@ -39,4 +39,12 @@ it("a partial grade names the same failure as the whole grade, or none yet", () 
       if (shown !== undefined && shown !== shownAtEnd) expect.unreachable(`${shown} in ${results}`);
     }
   }
+});
+
+it("a longer run that shows harm is plainer than a missed precaution", () => {
+  const rank = (length: number, isPrecaution: boolean) => {
+    const run = { steps: Array.from({ length }), violation: { property: "p", sentence: "", data: { isPrecaution } } };
+    return rankPlainness({ status: "failed", run: run as never, searches: [], outOf: 1 }, true);
+  };
+  expect(rank(9, false)).toBeLessThan(rank(2, true));
 });

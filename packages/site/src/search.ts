@@ -42,6 +42,8 @@ export const searchOptions = {
     const [, number] = /\/api\/exercises\/(\d\d)-/.exec(url) ?? [];
     const isOwnExercise = globalThis.location?.pathname.includes(`/exercises/${number}-`);
     if (isOwnExercise) return term.startsWith("=~") ? 1_000 * apiBoost : apiBoost;
+    // Elsewhere, "replay" means the command, and not a function of exercise 11.
+    if (number && !isInReference && /^=~[a-z]+$/.test(term)) return 0;
     if (number) return apiBoost / (10 + 10 * Number(number));
     // The engines' names come after their namesakes, such as the checker's `explore`.
     if (/\/api\/(explorer|protocols|simulator)/.test(url)) return apiBoost / 2_000;

@@ -92,12 +92,20 @@ describe("the search", () => {
     },
   );
 
-  it.each(["reset", "npm run reset", "start over", "console.log", "hand in", "pack", "doctor", "hint", "breakpoint"])(
-    "for %j ranks the page of commands first",
-    async (query) => {
-      expect((await search(query))[0]).toMatch("/commands.html");
-    },
-  );
+  it.each([
+    "reset",
+    "replay",
+    "npm run reset",
+    "start over",
+    "console.log",
+    "hand in",
+    "pack",
+    "doctor",
+    "hint",
+    "breakpoint",
+  ])("for %j ranks the page of commands first", async (query) => {
+    expect((await search(query))[0]).toMatch("/commands.html");
+  });
 
   it.each(Object.entries(apiNames))("for %j ranks its section of the API reference first", async (query, anchor) => {
     expect((await search(query))[0]).toMatch(new RegExp(`^/api/.*#${anchor}(-\\d+)?$`));
