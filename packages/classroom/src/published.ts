@@ -40,7 +40,7 @@ export type PublishedGrade = NonNullable<Published["grades"]>[number];
 
 const schema = "workbook.published/1";
 
-/** Each copy of a class writes its own tables, and reports the settings that are new to it. So Git doesn't get those. */
+/** Each copy of a class writes its own tables, and reports the settings that are new to it. Git ignores those. */
 const localFile = ({ local }: ClassFolder) => join(local, "published.json");
 
 export function readPublished(folder: ClassFolder): Published {

@@ -17,7 +17,7 @@ import { sourceOf } from "./markdown/links.ts";
 
 /** How a query is run. These functions are serialized into pages, so each must be self-contained. */
 export const searchOptions = {
-  /** The query as an exact name, its words, and then all of it as a keyword, whatever its case, punctuation and plural. */
+  /** The query as an exact name, as words, and as one keyword, whatever its case, punctuation and plural. */
   tokenize(query: string): string[] {
     const words = query.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
     const keyword = words.join("+").replace(/s$/, "");

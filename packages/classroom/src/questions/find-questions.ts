@@ -1,5 +1,5 @@
 /**
- * Finds questions for an oral check by mutation testing: it edits a copy of a passing submission, and searches for a run
+ * Finds questions for an oral check by mutation testing: it edits a copy of a passing submission, and looks for a run
  * that the edit breaks. The searches are small, so an edit without such a run proves nothing about its line.
  */
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

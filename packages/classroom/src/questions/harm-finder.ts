@@ -1,4 +1,4 @@
-/** Looks for a run in which edited code does harm, with those searches of an exercise that are cheap enough to repeat. */
+/** Looks for a run in which edited code does harm, with the searches that are cheap enough to repeat. */
 import { describeMisbehavior } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";
 import type { Outline } from "@workbook/grading/citation";

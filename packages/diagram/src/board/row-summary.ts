@@ -6,7 +6,7 @@ import { shortenNames } from "../printable.ts";
 import type { RowSummary } from "./run.ts";
 
 /** What a node can be seen to do, the most significant first. */
-const actionKinds: readonly MarkKind[] = ["failure", "crash", "commit", "abort", "emit"];
+const actionKinds: readonly MarkKind[] = ["failure", "commit", "abort", "emit"];
 const recordKinds: readonly MarkKind[] = ["force", "write"];
 /** What can cause a step. The cause is the step's first mark. */
 const triggerKinds: readonly MarkKind[] = ["arrival", "timer", ...nodeEventNames];
@@ -23,8 +23,10 @@ export function summarizeRow(layout: Layout, row: number): RowSummary {
     return [...new Set(ranked.map(({ text, shortText }) => shortenNames(shortText ?? text)))];
   };
 
-  const actions = listTexts(actionKinds);
-  const records = listTexts(recordKinds);
+  // "Then crashes" has to come last, or the node would seem to act after its crash.
+  const crashes = effects.some(({ kind }) => kind === "crash");
+  const actions = listTexts(crashes ? [...actionKinds, ...recordKinds, "crash"] : actionKinds);
+  const records = crashes ? [] : listTexts(recordKinds);
   return {
     ...describeEvent(layout, row, trigger),
     ...(actions.length > 0 && { actions }),
