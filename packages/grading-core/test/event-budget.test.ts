@@ -61,7 +61,7 @@ it("a simulated run ends once sleeps have piled up", async () => {
 
 const echo = defineCluster("echo", () => ({
   nodes: {
-    client(ctx: Context) {
+    client(ctx: Context<{ type: "log"; items: number[] }>) {
       const send = () => ctx.send("client", { type: "log", items: Array.from({ length: 1_050 }, () => 0) });
       return { onStart: send, onLog: send };
     },
