@@ -43,7 +43,7 @@ test("each answer replays to its violation on the edited code, and the original 
   const { records } = await runRequirements(original);
   const { questions } = await findQuestions({ ...original, records });
 
-  expect(new Set(questions.flatMap(({ topics }) => topics)).size).toBe(questions.length);
+  expect(new Set(questions.map(({ rules, guarantee }) => rules[0] ?? guarantee)).size).toBe(questions.length);
   expect(questions.length).toBeGreaterThan(1);
   expect(readTexts(original.dir)).toEqual(files);
 

@@ -25,8 +25,8 @@ export interface Question {
   readonly guarantee: string;
   /** The failure of the edited code. */
   readonly answer: RequirementRecord;
-  /** The numbers of the rules that it breaks. In a lesson without rules, the guarantee stands in. */
-  readonly topics: readonly (number | string)[];
+  /** The numbers of the rules that it breaks; none if the run doesn't tell. */
+  readonly rules: readonly number[];
   /** True if two things have to coincide. */
   readonly isSubtle: boolean;
 }
@@ -94,10 +94,9 @@ async function tryEdits(
     if (!harm) continue;
 
     const { record, run, guarantee } = harm;
-    const topics = Object.keys(lesson.rules).length > 0 ? cite(lesson, record).rules : [guarantee];
+    const { rules } = cite(lesson, record);
     const answer = withCitedSteps(() => lesson, record);
-    if (topics.length > 0)
-      candidates.push({ edit, source, guarantee, answer, topics, isSubtle: listMishaps(run).length > 1 });
+    candidates.push({ edit, source, guarantee, answer, rules, isSubtle: listMishaps(run).length > 1 });
   }
   return selectQuestions(candidates);
 }
@@ -109,10 +108,15 @@ function selectQuestions(candidates: readonly Question[]): Question[] {
   for (const candidate of candidates.toSorted((left, right) => rank(right) - rank(left))) {
     const { file, from, to } = candidate.edit;
     const sharesCode = selected.some(({ edit }) => edit.file === file && edit.from < to && from < edit.to);
-    const sharesRule = selected.some(({ topics }) => topics.some((topic) => candidate.topics.includes(topic)));
+    const sharesRule = selected.some((question) => mayShareRule(question, candidate));
     if (!sharesCode && !sharesRule) selected.push(candidate);
   }
   return selected.slice(0, maxQuestions);
+}
+
+function mayShareRule(left: Question, right: Question): boolean {
+  if (left.rules.length === 0 || right.rules.length === 0) return left.guarantee === right.guarantee;
+  return left.rules.some((rule) => right.rules.includes(rule));
 }
 
 async function withEdit<T>(

@@ -99,7 +99,9 @@ export class HarmFinder {
   }
 
   private async passesInOrder({ search }: Harm): Promise<boolean> {
-    return (await this.search({ ...search, isOrderly: true }))?.status === "passed";
+    const record = await this.search({ ...search, isOrderly: true });
+    // A run that was cut off has not been checked for its goals.
+    return record?.status === "passed" && record.complete;
   }
 
   /** "This record isn't forced" only restates an edit. So such a property is added to `ignored`, for another search. */
@@ -119,7 +121,8 @@ export class HarmFinder {
     const { property = "", data } = run.violation ?? {};
     const lacksCrash = kind === "force" && !listMishaps(run).includes("crash");
     const isGuaranteed = findGuarantee(this.lesson, property) !== undefined;
-    const isHarmless = harmlessProperties.has(property) || data?.["isPrecaution"] === true;
+    const isPrecaution = data?.["isPrecaution"] === true || data?.["unforced"] === "buffered";
+    const isHarmless = harmlessProperties.has(property) || isPrecaution;
     return isGuaranteed && !isHarmless && !lacksCrash;
   }
 

@@ -21,7 +21,14 @@ export interface SmallSearch {
 }
 
 const bound = { states: 3_000, executions: 400 };
-const orderlyNetwork = { seeds: 1, latency: constant(1), faults: calm, faultsMs: 0, bound: { events: 2_000 } };
+const orderlyNetwork = {
+  seeds: 1,
+  latency: constant(1),
+  faults: calm,
+  faultsMs: 0,
+  healingMs: 20_000,
+  bound: { events: 10_000 },
+};
 
 /** Fails only on a violation. Returns `undefined` if the requirement has fewer explorations. */
 export async function runSmallSearch(

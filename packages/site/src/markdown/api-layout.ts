@@ -23,6 +23,10 @@ export function layOutReference(md: MarkdownRenderer, root: string, repositoryUr
       const isSubsection = token.type === "heading_open" && token.tag === "h4";
       if (isSubsection && !hasMemberHeadings(tokens, index)) token.attrJoin("class", "ignore-header");
 
+      // Vue would evaluate `{{ name }}` in a comment's code.
+      for (const child of token.children ?? [])
+        if (child.type === "code_inline" && child.content.includes("{{")) child.attrSet("v-pre", "");
+
       const namesSource = tokens[index - 1]?.attrGet("class") === "source";
       if (!namesSource || !token.children || repositoryUrl === undefined) continue;
       token.children = token.children.flatMap((child) =>

@@ -33,7 +33,8 @@ export function renderSource(item) {
 
 /** Writes the list that `entries.ts` reads. */
 export function writeEntries(router, folder) {
-  const toUrl = (target) => `/api/${router.getFullUrl(target).replace(".md", ".html")}`;
+  // The full URL of a member has its owner's anchor too.
+  const toUrl = (target) => `/api/${router.getFullUrl(target).replace(/\.md.*#/, ".html#")}`;
   const declared = [...searchableItems].map((target) => {
     const page = target.parent.name;
     return { module: isExercisePage(target.parent) ? page : page.split("/")[0], name: target.name, target };
