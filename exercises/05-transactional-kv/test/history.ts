@@ -15,7 +15,14 @@ import type { Commit, Decided, Outcome, Value, Write } from "#given/messages.ts"
 /** The most serious anomaly, as a message that starts with its name. */
 function diagnoseAnomaly(state: Seen): Diagnosis | undefined {
   const [worst] = checkIsolation(historyOf(state)).anomalies;
-  return worst && { code: "anomaly", sentence: `${worst.name}: ${worst.sentence}`, subjects: [] };
+  return (
+    worst && {
+      code: "anomaly",
+      sentence: `${worst.name}: ${worst.sentence}`,
+      subjects: [],
+      data: Object.fromEntries(worst.transactions.entries()),
+    }
+  );
 }
 
 /**

@@ -162,7 +162,7 @@ const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
  * The most serious cycle among the committed transactions. A scan reads every key with its prefix, including those that
  * it didn't find. [Adya99]
  */
-function findCycle(history: History, isIncluded: (look: Look) => boolean = () => true): string | undefined {
+function findCycle(history: History, isIncluded: (look: Look) => boolean = () => true) {
   const committed = history.ended.filter(isCommitted);
   const versionOf = (writer: Transaction, key: string) => `${writer.tx}'s ${writer.writes[key]}`;
   const versions: Record<string, string[]> = {};
@@ -181,16 +181,17 @@ function findCycle(history: History, isIncluded: (look: Look) => boolean = () =>
     return { id: transaction.tx, outcome: "committed", operations: [...reads, ...writes] } as const;
   });
 
-  return checkIsolation({ transactions, versions }).anomalies.find(({ cycle }) => cycle)?.sentence;
+  return checkIsolation({ transactions, versions }).anomalies.find(({ cycle }) => cycle);
 }
 
 /** Reports a cycle as a stale read if single-key reads are enough to form one, and as a stale scan otherwise. */
 function diagnoseCycle(history: History): Diagnosis | undefined {
-  const sentence = findCycle(history);
-  if (!sentence) return undefined;
+  const cycle = findCycle(history);
+  if (!cycle) return undefined;
 
   const needsScan = findCycle(history, ({ query }) => query.type === "read") === undefined;
-  return { code: needsScan ? "stale-scan" : "stale-read", sentence, subjects: [] };
+  const data = Object.fromEntries(cycle.transactions.entries());
+  return { code: needsScan ? "stale-scan" : "stale-read", sentence: cycle.sentence, subjects: [], data };
 }
 
 /** The store that a search checks. */

@@ -78,6 +78,7 @@ function describeAnomaly(state: Seen): Diagnosis | undefined {
   return {
     code: name,
     sentence: dependencies ? `${dependencies}. No snapshot explains all of these` : sentence,
+    data: Object.fromEntries(anomaly.transactions.entries()),
     subjects: [],
   };
 }

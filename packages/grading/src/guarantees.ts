@@ -46,14 +46,14 @@ export const guarantees: Readonly<Record<string, string>> = {
   serializability: "The committed transactions have the same effect as if they had run one after another.",
 
   // Sagas.
-  "saga guarantee": "A saga either completes its steps in order, or compensates them in reverse order.",
+  "saga guarantee": "A saga either completes its steps once each and in order, or compensates them in reverse order.",
   "an end without leftovers": "No saga is left half done.",
   "truthful end": "A saga reports that it's completed or compensated only if that is true.",
   "a final status for every saga": "Every saga eventually reports a final status.",
   "one truth": "No reader sees an order's status go back.",
 
   // Idempotency.
-  "exactly once in effect": "A charge takes effect at most once, however often it's requested.",
+  "exactly once in effect": "Each charge and each refund takes effect at most once, however often it's requested.",
 
   // Snapshots.
   "snapshot isolation": "Each transaction reads one snapshot plus its own writes, and no update is lost.",

@@ -79,6 +79,7 @@ export async function gradeOnce(
   const grade = { run, remarks: remarks.filter((remark) => remark !== ""), solved };
   preview?.noteGrade(run.records, target);
   await listener.end(grade);
+  if (signal.aborted) return undefined;
 
   if (versions) saveProgress(options, run, versions);
   saveReport(options, () => reportSchema.parse({ ...reportOf(run), ...readRelease(root) }));

@@ -86,7 +86,7 @@ export function formatGrade(
 }
 
 /** Prints a running grade. A failure has to be replayed first, so the results wait their turn in a queue. */
-export function createGradePrinter(settings: GradeSettings, options: PrintOptions): GradeListener {
+export function createGradePrinter(settings: GradeSettings, options: PrintOptions, signal: AbortSignal): GradeListener {
   const runs = new ReplayedRuns(settings);
   const printer = new GradePrinter(settings, options, {
     write: print,
@@ -99,7 +99,7 @@ export function createGradePrinter(settings: GradeSettings, options: PrintOption
   const enqueue = (output: () => void, next?: RequirementRecord, feedback?: Feedback) => {
     queue = queue.then(async () => {
       if (!options.all) await Promise.all([runs.replay(printer.findClosingFeedback(next)), runs.replay(feedback)]);
-      output();
+      if (!signal.aborted) output();
     });
     return queue;
   };

@@ -28,6 +28,8 @@ const files = Object.assign(new EventEmitter(), { close: async () => {} });
 let onEvent: (event: string) => void;
 /** Called after each grade that ran to its end. */
 let onFinished: () => void;
+/** Holds back the end of a grade. */
+let beforeEnd: () => Promise<void>;
 
 vi.mock("@workbook/course/internal/watch-sources", () => ({
   watchSources: (_: unknown, onChange: (changes: []) => void) => files.on("all", () => onChange([])),
@@ -46,16 +48,26 @@ vi.mock("@workbook/grading/run", async (importOriginal) => {
     const running = original.runRequirements(settings, countRecord, signal, ...rest);
     onEvent("start");
     const run = await running;
-    if (!signal?.aborted) setImmediate(onFinished);
+    await beforeEnd();
     return run;
   };
   return { ...original, runRequirements };
+});
+vi.mock("../src/grade-once.ts", async (importOriginal) => {
+  const original = await importOriginal<typeof import("../src/grade-once.ts")>();
+  const gradeOnce: typeof original.gradeOnce = async (...args) => {
+    const grade = await original.gradeOnce(...args);
+    if (grade) setImmediate(onFinished);
+    return grade;
+  };
+  return { ...original, gradeOnce };
 });
 
 beforeEach(() => {
   files.removeAllListeners();
   onEvent = () => {};
   onFinished = () => {};
+  beforeEnd = async () => {};
   rmSync(json, { force: true });
 });
 
@@ -197,11 +209,12 @@ it("a grade survives the duplicate of Ctrl-C that npm forwards", async () => {
   expect({ code, isStillHandled }).toEqual({ code: 130, isStillHandled: true });
 });
 
-it("the failing run of step 1 is printed before a hidden requirement's result, and only once", async () => {
+it("the failing run of step 1 is printed before the grade ends, and only once", async () => {
   write("forgets-what-it-shipped");
   let earlyOutput = "";
-  onEvent = (event) => {
-    if (event === "hasty") earlyOutput = readOutput();
+  beforeEnd = async () => {
+    await vi.waitUntil(() => readOutput().includes("hint:"), 120_000);
+    earlyOutput = readOutput();
   };
   const { out } = await grade();
   expect(earlyOutput).toMatch(
@@ -210,6 +223,6 @@ it("the failing run of step 1 is printed before a hidden requirement's result, a
   expect(out.match(/Step \d of 1.*\(once\)/g)).toHaveLength(1);
   // A terminal has at least 24 rows.
   expect(out.split("\n").slice(-20).join("\n")).toMatch(
-    /✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:[\s\S]* of 100 points.*\n {2}Step 1 of 1/,
+    /✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:[\s\S]* of 100 points.*\n {2}Your progress: Step 1 of 1/,
   );
 });

@@ -51,7 +51,7 @@ it("Vitest keeps the finished steps green, and draws only the run of the current
   expect(out.match(/^Replay: .*/gm)).toEqual(["Replay: npm run replay -- 01 silence"]);
   expect(out).toMatch(/FAIL.*Step 4.*AC5.*\n( FAIL.*\n)+.*comes after step 3.*\n.*--all\n/);
   expect(out).toMatch(
-    /You are at step 3 of 5: Silence is a No\n\n +coordinator .*\n(.*[│├┤].*\n)+.*\n\nTo fix: silence: /,
+    / +coordinator .*\n(.*[│├┤].*\n)+[\s\S]*▌[\s\S]*\nTo fix: silence: [\s\S]*You are at step 3 of 5: Silence is a No/,
   );
   expect(workbook("hint", "01", "silence", "--level", "3").out).toContain("--checkpoint 3");
 });

@@ -65,7 +65,7 @@ it("the grade and the dashboard show the earliest step's failure, even if a late
   );
   expect(standing.step).toMatch(/^Step 2 of/);
   expect(standing.failure?.requirement).toBe("recovers");
-  expect(grade).toContain(`${standing.step} (recovers)`);
+  expect(grade).toContain("Step 2 of 6: rule 1 is broken (recovers)");
 });
 
 it("the grade and the dashboard name an unstarted step, and the grade still shows a later failure", () => {
@@ -92,7 +92,9 @@ it("heading, rules and hint follow the violated property", () => {
 
 it("a run that doesn't show its cause states the guarantee alone, without the step's title", () => {
   const { grade } = show(fail("forgets", "AC1 agreement"));
-  expect(grade).toMatch(/Step 6 of \d \(forgets\) .* Broken: All nodes that decide reach the same decision\./);
+  expect(grade).toMatch(
+    /Step 6 of \d doesn't pass yet \(forgets\) .* Broken: All nodes that decide reach the same decision\./,
+  );
   expect(grade).not.toMatch(/Rule \d|hint:/);
 });
 
@@ -148,7 +150,9 @@ describe("a learner who has reached step 6", () => {
     expect(gradeText(broken, target)).not.toContain("Step 2 of");
     expect(gradeText(broken, target)).toMatch(/ points.*\n.*Step 6 of.*\n +Steps 2 and 3 passed before/);
     expect(readCourseStatus(root).exercises.find(({ id }) => id === exercise)?.step).toMatch(/^Step 6 of/);
-    expect(advise({ exercise, target, records: broken, isComplete: true })[0]).toContain("step 6 of");
+    expect(advise({ exercise, target, records: broken, isComplete: true })).toContainEqual(
+      expect.stringContaining("You are at step 6 of"),
+    );
     expect(findStepToOffer(exercise)).toBe(6);
   });
 

@@ -67,7 +67,8 @@ describe("the ending", () => {
       It covers three-phase commit, blocking, network partitions and what each protocol costs. You can now build a commit protocol that outlives its coordinator and a quorum rule that stays safe in a partition.
       Go on with Core: 01 Two-phase commit
       Go on with Microservices: 04 Sagas: compensate instead of locking
-      Go on with Databases: 05 A transactional key-value store"
+      Go on with Databases: 05 A transactional key-value store
+      Go on with Backend: 17 The transactional outbox"
     `);
   });
 

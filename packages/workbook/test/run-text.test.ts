@@ -27,7 +27,7 @@ function runOf(steps: number, sentence: string): Trace {
       lost: [],
       printed: [],
     })),
-    violation: { property: "isolation", sentence, step: steps - 1 },
+    violation: { property: "isolation", sentence, data: { reader: "T1", writer: "T2" }, step: steps - 1 },
   };
 }
 

@@ -60,17 +60,18 @@ describe("the next exercise", () => {
     { name: "follows all that are being watched", solved: "", begun: "", leaving: "05 16", next: "19" },
     { name: "doesn't exist once all are solved", solved: plans.join(" "), begun: "", leaving: "09", next: undefined },
   ])("$name", ({ solved, begun, leaving, next }) => {
-    expect(findNext(tracksWith(solved, begun), leaving.split(" "))?.number).toBe(next);
+    expect(findNext(tracksWith(solved, begun), leaving.match(/\d+/g) ?? [])?.number).toBe(next);
   });
 });
 
 describe("an exercise that ends two tracks", () => {
   it.each([
     { leaving: "21", next: "22" },
-    { leaving: "20", next: "22" },
+    { leaving: "20", solved: "00 04 11 12 13 14 15 17 18", next: "22" },
+    { leaving: "20", solved: "00 17", next: "14" },
     { leaving: "22", next: "04" },
-  ])("has $next after $leaving", ({ leaving, next }) => {
-    expect(findNext(courseWith().tracks, toIds(leaving))?.number).toBe(next);
+  ])("has $next after $leaving", ({ leaving, solved = "", next }) => {
+    expect(findNext(courseWith([solved, graded(100, 100)]).tracks, toIds(leaving))?.number).toBe(next);
   });
 
   it.each(["Core", "Microservices"])("can be selected in %s alone", (track) => {

@@ -60,7 +60,7 @@ function testIn(form: CourseForm): void {
     expect(code).toBe(1);
     for (const words of [
       "vote yes (duplicate)",
-      "Step 2 of 5: Commit only if everyone votes Yes",
+      "Step 2 of 5: rule 1 is broken",
       "#rule-1",
       "What does your coordinator count?",
     ])

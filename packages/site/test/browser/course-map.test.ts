@@ -57,7 +57,10 @@ describe("a reader's progress", () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", "      this.shipped.add(id);");
     await page.keyboard.press("Control+Enter");
-    await page.locator('.VPSidebar [data-progress="solved"]').waitFor({ ...longWait, state: "attached" });
+    await page
+      .locator('.VPSidebar [data-progress="solved"]')
+      .first()
+      .waitFor({ ...longWait, state: "attached" });
     await page.locator(".lesson-header summary", { hasText: "Menu" }).click();
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await page.locator(".course-map").getByRole("link", { name: "Continue with 01" }).waitFor();
@@ -79,7 +82,8 @@ describe("a reader's progress", () => {
     expect(await home.page.locator("[aria-current=step]").textContent()).toMatch(/^04 .*50 of 100 points$/);
     const core = await home.page.getByRole("region", { name: "Core" }).textContent();
     expect(core).toContain(`1 of ${tracks[0]!.exercises.length} solved`);
-    expect(await readSidebar(home.page)).toEqual(["solved", "50/100"]);
+    // The warm-up is in two tracks.
+    expect(await readSidebar(home.page)).toEqual(["solved", "50/100", "solved"]);
     await home.page.addStyleTag({ content: "* { transition: none !important }" });
     expect(await findA11yViolations(home.page)).toEqual([]);
     await home.page.evaluate(() => document.documentElement.classList.add("dark"));

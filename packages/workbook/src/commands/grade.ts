@@ -55,7 +55,8 @@ async function grade(names: string[], options: Options): Promise<void> {
   if (options.ui) return (await import("../vitest/ui-server.ts")).gradeInBrowser(settings);
   if (options.watch) return (await import("../watch/watch.ts")).watchAndGrade(settings, options);
 
-  const finishedGrade = await gradeOnce(settings, options, abortOnInterrupt(), createGradePrinter(settings, options));
+  const signal = abortOnInterrupt();
+  const finishedGrade = await gradeOnce(settings, options, signal, createGradePrinter(settings, options, signal));
   if (!finishedGrade) return reportInterrupted(options);
   if (!options.all) await writePages(settings, finishedGrade);
 

@@ -32,7 +32,13 @@ async function watchInPipe(settings: GradeSettings, options: OnceOptions, interr
   const repeatedSettings = { ...settings, isRepeated: true };
   const preview = new WatchPreview();
   const grades = new GradeScheduler(async (signal) => {
-    const grade = await gradeOnce(repeatedSettings, options, signal, createGradePrinter(settings, options), preview);
+    const grade = await gradeOnce(
+      repeatedSettings,
+      options,
+      signal,
+      createGradePrinter(settings, options, signal),
+      preview,
+    );
     if (!grade) return setStatusLine("");
 
     print(`${describeAfterword(grade)}\nWatching. Press Ctrl-C to stop.\n`);

@@ -88,8 +88,11 @@ function findStop({ grade, records }: Standing, steps: Lesson["steps"], report: 
   if (!step) return "other";
 
   const [{ rules = [] } = {}] = listCauses(report, records);
-  const teachers = steps.filter(({ requirements }) => Object.values(requirements).some((rule) => rules.includes(rule)));
-  return steps.indexOf(findCurrentStep(teachers, records) ?? teachers[0] ?? step);
+  const findTeacher = (among: readonly RequirementRecord[]) =>
+    steps.find(({ requirements }) => among.some(({ id }) => rules.includes(requirements[id] ?? 0)));
+  return steps.indexOf(
+    findTeacher(records.filter(({ status }) => status === "failed")) ?? findTeacher(records) ?? step,
+  );
 }
 
 /** Lists the most common first. */

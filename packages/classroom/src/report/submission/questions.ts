@@ -70,7 +70,8 @@ function renderQuestion({ edit, source, guarantee, answer }: Question): Html {
 
 function renderAnswer({ answer }: Question, view: View): Html {
   return html`<p class="verdict">${renderCodeSpans(answer.message)}</p>${renderAdvice({ ...answer, slips: [] }, view)}
-<p class="muted">This is the shortest run that was found on the edited code. Others may be right too.</p>
+<p class="muted">This is the shortest run that was found on the edited code. Others may be right too,
+and the lesson's rule may fit another design only loosely.</p>
 ${renderRun(answer.run, answer.message)}`;
 }
 
