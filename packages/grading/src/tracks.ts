@@ -31,20 +31,25 @@ const defaultTrack = { name: "More exercises", position: 0 };
 export function readTracks(root: string, ids: readonly string[] = exerciseIds(root)): Track[] {
   const allExercises = ids.map((id) => readTimedExercise(root, id));
   const names = new Set([...trackNames, ...allExercises.flatMap((exercise) => listTrackNames(exercise, allExercises))]);
-  return [...names].flatMap((name) => {
+  const tracks = [...names].flatMap((name) => {
     const positionOf = (exercise: Exercise) => exercise.track?.alsoIn?.[name] ?? trackOf(exercise).position;
     const exercises = allExercises
       .filter((exercise) => listTrackNames(exercise, allExercises).includes(name))
       .sort((a, b) => positionOf(a) - positionOf(b));
 
-    // An edition may have only one exercise of a track, which another track lists anyway.
-    const isRedundant = exercises.length === 1 && exercises[0]?.track?.alsoIn?.[name] !== undefined;
+    // In an edition, all that a track borrows may come from one other track, which lists it anyway.
+    const onlyBorrows = exercises.every(({ track }) => track?.alsoIn?.[name] !== undefined);
+    const isRedundant = onlyBorrows && new Set(exercises.map((exercise) => trackOf(exercise).name)).size === 1;
     if (exercises.length === 0 || isRedundant) return [];
 
     const summary = summarizeTrack(name, exercises);
     const minutes = exercises.reduce((sum, exercise) => sum + exercise.totalMinutes, 0);
     return { name, summary, exercises, hours: Math.max(1, Math.round(minutes / 60)) };
   });
+
+  // An edition of one track needs no other.
+  const wholeEdition = tracks.find(({ exercises }) => exercises.length === allExercises.length);
+  return wholeEdition ? [wholeEdition] : tracks;
 }
 
 function trackOf({ track = defaultTrack }: Exercise) {

@@ -172,7 +172,7 @@ describe("the page of a run", () => {
 describe("the player of a long run", () => {
   let longPage: string;
   beforeAll(async () => {
-    longPage = toHtml(await countingRun());
+    longPage = toHtml(await countingRun({ nodes: ["counter"] }));
   });
   const show = async (width: number, style = "") => {
     const page = await reader.newPage();
@@ -233,7 +233,11 @@ describe("the player of a long run", () => {
 
   it("has a line of text for each event, and a legend, on a narrow board", async () => {
     const page = await show(360);
-    expect(await page.locator("div.row.bad > *").allTextContents()).toEqual(["29", "ping", "count: 14 → 15"]);
+    expect(await page.locator("div.row", { hasText: /^29/ }).locator("> *").allTextContents()).toEqual([
+      "29",
+      "ping",
+      "count: 14 → 15",
+    ]);
     expect(await page.getByRole("list", { name: "Legend" }).textContent()).toContain("stuck");
   });
 });

@@ -73,7 +73,7 @@ describe("a step that passes", () => {
     await outcome.getByText("Your edit breaks this run").waitFor();
     expect(await summary.textContent()).toContain("You've changed your files since they got 100 of 100 points.");
     expect(await page.locator(".solved, .holds, .steps ol:not(.outdated) .passed").count()).toBe(0);
-    const entry = page.locator('.VPSidebar a[href="/exercises/00-warm-up/"]');
+    const entry = page.locator('.VPSidebar a[href="/exercises/00-warm-up/"]').first();
     await expect.poll(() => entry.getAttribute("data-progress")).toBe("changed since");
 
     // No schedule can be replayed on code that doesn't compile, so the step tries again after the next edit.
