@@ -26,7 +26,7 @@ test("the class's page has the decisions, then the charts, the misconceptions by
 
 test("each chart counts every student once", () => {
   const page = read("index.html");
-  expect(page).toContain("Median 9.25 of 20 · mean 7.75");
+  expect(page).toContain("4 graded: median 9.38 of 20 · mean 9.7");
   expect([...page.matchAll(/ title="(.*?)"/g)].map(([, title]) => title)).toEqual([
     "0 to under 2 points: 2 students",
     "8 to under 10 points: 2 students",

@@ -45,6 +45,8 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
   const wholeFailure =
     /customer +shop\n[\s\S]*•\d+ [\s\S]*✗\d+ [\s\S]*\n✗ .*\n[\s\S]*Rule \d: events? [^.]+\. [\s\S]*q (quit|back)/;
   const finishedGrade = /^(?![\s\S]*Grading…)[\s\S]* of 100 points[\s\S]*q (quit|back)/;
+  /** The lines that ran take a replay, which may end after the grade. */
+  const finishedFailure = new RegExp(`(?=[^]*▌)${finishedGrade.source}`);
 
   it.each(["first", "later"])("a watch takes single keys on a %s start, and gives the terminal back", async () => {
     start("grade 00 --watch");
@@ -67,20 +69,18 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
   it("the arrow keys of a watch select an event, and show the lines that it ran", async () => {
     write("forgets-what-it-shipped");
     start("grade 00 --watch");
-    expect(await terminal.waitForText(finishedGrade)).not.toContain("▌");
-
-    const opening = await press("\x1b[A", /In event \d+, shop ran[\s\S]*other events/);
+    const opening = await terminal.waitForText(finishedFailure);
     const number = Number(/(\d+)▶/.exec(opening)?.[1]);
     expect(opening).toMatch(/▌ .*ctx\.emit/);
 
     expect(await press("\x1b[A", `In event ${number - 1},`)).toContain(`${number - 1}▶`);
-    expect(await press("q", finishedGrade)).not.toContain("▌");
+    await press("q", "exit code 0");
   });
 
   it("a watch fits a failure to the window, also after a resize, and has the rest behind keys", async () => {
     write(longRun);
     start("grade 00 --watch");
-    const screen = await terminal.waitForText(finishedGrade);
+    const screen = await terminal.waitForText(finishedFailure);
     expect(screen).toMatch(wholeFailure);
     expect(screen).toMatch(/^00-warm-up /);
 
@@ -150,7 +150,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     const screen = await terminal.waitForText("exit code 1");
     expect(screen).toMatch(/^00-warm-up: \d+ of 100 points\n/);
     expect(screen).toMatch(/\nstart [\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nTo fix: .*\nRule \d: events? [^.]+\. .*\nHint: /);
-    expect(screen).toMatch(/Not shown: \d+ of 66 events.*\n.*npm run replay -- 00 \S+\n/);
+    expect(screen).toMatch(/Not shown: \d+ of 66 events.*\n[\s\S]*▌.*\n.*npm run replay -- 00 \S+\n/);
   });
 
   it.each(["first", "later"])("the dashboard grades on the same screen on a %s start", async (which) => {
@@ -160,8 +160,8 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     start("start");
     await terminal.waitForText("g grade");
 
-    const screen = await press(which === "first" ? "g" : "w", finishedGrade);
-    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1\. /);
+    const screen = await press(which === "first" ? "g" : "w", finishedFailure);
+    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+▶[\s\S]*Rule 1\. /);
     expect(terminal.isRaw).toBe(true);
 
     await press("q", "g grade");
