@@ -32,8 +32,9 @@ import { toSimulation } from "../fuzzing/outlast-target.ts";
 import type { TargetExecutor } from "../platform.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { RequirementBody, TestCase } from "../requirements/test-case.ts";
+import { checkScriptGoals } from "../scripting/play-target.ts";
 import { openTarget } from "../searches/run-search.ts";
-import { emptyExploration, emptySimulation } from "../searches/search-target.ts";
+import { emptyExploration, emptySimulation, listRetryCounts } from "../searches/search-target.ts";
 
 /** The token fields that are needed to check a run. */
 export type RecordedRun = Pick<Token, "cluster" | "network" | "crashCuts" | "choices" | "violation"> & {
@@ -70,9 +71,11 @@ export async function judgeRun(
   for (const isRenamed of [false, true]) {
     const checker = new RunChecker(run, isRenamed);
     for (const { claim: testCase, body } of requirements) {
+      if (checker.recordedViolation || checker.repeated) break;
+
       // A body may throw when it inspects a stub result. Its remaining searches are then skipped.
-      if (checker.recordedViolation === undefined && !checker.repeated)
-        await body(acceptOneLineProperties(checker.createTools(testCase))).catch(() => {});
+      const tools = acceptOneLineProperties(checker.createTools(testCase));
+      await body({ ...tools, retryCounts: () => listRetryCounts(testCase) }).catch(() => {});
     }
 
     const { verdict, faults, repeated } = checker;
@@ -159,13 +162,12 @@ class RunChecker {
       outlast: (cluster, options) => simulate(...toSimulation(cluster, options)),
       play: async (cluster, _, options) => {
         const scriptOptions = { network: "multiset", faults: unlimitedFaults, ...options } as const;
+        const isAboutGoal = options?.eventually?.some(({ name }) => name === run.violation?.property);
+        const search = { testCase, cluster, options: scriptOptions, endProperties: [] };
         if (!isTimed)
-          await this.checkRun({
-            testCase,
-            cluster,
-            options: scriptOptions,
-            endProperties: [],
-            judge: checkExploredRun,
+          await this.checkRun<typeof scriptOptions>({
+            ...search,
+            judge: isAboutGoal ? checkScriptGoals : checkExploredRun,
           });
         return { ...emptyExploration(""), outcome: "held" };
       },

@@ -12,7 +12,14 @@ import {
   type StepResult,
   stepsAfterStarts,
 } from "@workbook/harness";
-import { checkInvariant, endsWithout, type PropertyFailure, toRuleViolation } from "@workbook/harness/internal";
+import {
+  checkInvariant,
+  endsWithout,
+  type PropertyFailure,
+  type RunToCheck,
+  type RunVerdict,
+  toRuleViolation,
+} from "@workbook/harness/internal";
 import * as z from "zod";
 import { runSearch, type SearchContext } from "../searches/run-search.ts";
 import type { PlayOptions } from "../searches/search-options.ts";
@@ -93,6 +100,21 @@ function playAsSearch(
       };
     },
   });
+}
+
+/** Checks a script's goals on a recorded run: where it ends, without searching further. */
+export async function checkScriptGoals(
+  cluster: Cluster,
+  { eventually = [], executor }: PlayOptions & { readonly executor: Executor },
+  { choices }: RunToCheck,
+): Promise<RunVerdict | undefined> {
+  const scriptRun = new ScriptRun({ cluster, network: "multiset", executor });
+  for (const choice of choices) await scriptRun.run.perform(choice);
+
+  const readMonitor = createMonitorReader(cluster);
+  const missed = eventually.find(({ monitor, reached }) => !reached(readMonitor(monitor, scriptRun.run)));
+  if (!missed) return "holds";
+  return scriptRun.isSettled ? { ...endsWithout(missed.name), step: choices.length - 1 } : undefined;
 }
 
 /** @throws Error if the script is invalid in a way that its types don't catch */

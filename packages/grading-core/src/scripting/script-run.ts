@@ -210,6 +210,11 @@ export class ScriptRun {
     this.deferredCrashes = undefined;
   }
 
+  /** True if every node is up, and no message can be delivered. */
+  get isSettled(): boolean {
+    return this.listDeliverable().length === 0 && this.names.every((id) => this.run.stateOf(id).status === "up");
+  }
+
   private async settle(): Promise<void> {
     for (let next = this.listDeliverable()[0]; next !== undefined; next = this.listDeliverable()[0])
       await this.perform({ kind: "deliver", message: next });
