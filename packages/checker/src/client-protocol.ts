@@ -26,12 +26,14 @@ function decode(value: unknown): unknown {
 
 /** Rewrites the requests and replies in a trace for a reader, without the `$` keys. */
 export function toReadable<T>(value: T): T {
-  const { $args, $void, $date, $error, $thrown, ...rest } = isPlainObject(value) ? Object(value) : Object();
+  if (!isPlainObject(value)) return mapChildren(value, toReadable) as T;
+
+  const { $args, $void, $date, $error, $thrown, ...rest } = value as Record<string, unknown>;
   if ($void) return "undefined" as T;
   if ($date !== undefined) return `${$date}` as T;
   if ($error) return { error: toReadable($error) } as T;
   if ($thrown !== undefined) return { thrown: toReadable($thrown) } as T;
-  if ($args) return { ...rest, ...($args.length > 0 && { args: toReadable($args) }) };
+  if (Array.isArray($args)) return { ...rest, ...($args.length > 0 && { args: toReadable($args) }) } as T;
   return mapChildren(value, toReadable) as T;
 }
 

@@ -68,14 +68,13 @@ export async function gradeOnce(
   const remarkLines = signal.aborted ? [] : await passingRemarks.describe(run.records, target);
   if (signal.aborted) return undefined;
 
+  const ownExercises = isOwnWork(target) ? exercises : [];
   const remarks = [
     remarkLines.join("\n"),
     options.watch && run.records.length === 0 ? explainNothingGraded(options, run, exercises) : "",
-    ...(isOwnWork(target)
-      ? exercises.map((id) => describeVanishedWork(root, [id]) ?? announceStarterChange(root, id) ?? "")
-      : []),
+    ...ownExercises.map((id) => describeVanishedWork(root, [id]) ?? announceStarterChange(root, id) ?? ""),
   ];
-  const solved = isOwnWork(target) ? exercises.filter((id) => solves(options, run, id)) : [];
+  const solved = ownExercises.filter((id) => solves(options, run, id));
   const grade = { run, remarks: remarks.filter((remark) => remark !== ""), solved };
   preview?.noteGrade(run.records, target);
   await listener.end(grade);

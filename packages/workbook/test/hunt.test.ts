@@ -45,7 +45,7 @@ describe("the hunts of an exercise", () => {
     }
   });
 
-  it("don't give away a removed paragraph by the blank line that it leaves", () => {
+  it("have no stray blank lines, which would show where code was removed", () => {
     const texts = huntsOf(root, exercise).flatMap(({ protocol }) => Object.values(protocol!.files));
     expect(texts.join("")).not.toMatch(/\{\n\n|\n\n\n|\n\n *\}/);
   });

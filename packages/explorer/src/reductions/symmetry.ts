@@ -411,9 +411,9 @@ export class Canonicalizer {
       candidate.words[position] = image;
     }
 
-    for (let at = layout.budgets; at < layout.leeway; at++) candidate.words[at] = words[at]!;
-    for (let at = layout.leeway; at < layout.partition; at++)
-      candidate.words[at] = words[layout.leeway + inverse[at - layout.leeway]!]!;
+    for (let at = layout.budgets; at < layout.overdueTimers; at++) candidate.words[at] = words[at]!;
+    for (let at = layout.overdueTimers; at < layout.partition; at++)
+      candidate.words[at] = words[layout.overdueTimers + inverse[at - layout.overdueTimers]!]!;
     candidate.words[layout.partition] = this.renameSide(element, words[layout.partition]!);
     for (let at = layout.monitors; at < layout.messages; at++)
       candidate.words[at] = this.monitors.states(at - layout.monitors).of(element, words[at]!);
@@ -426,7 +426,7 @@ export class Canonicalizer {
   private isCandidateSmaller(): boolean {
     const { best, candidate } = this;
     if (candidate.length !== best.length) return candidate.length < best.length;
-    for (let at = this.layout.leeway; at < candidate.length; at++) {
+    for (let at = this.layout.overdueTimers; at < candidate.length; at++) {
       if (candidate.words[at] !== best.words[at]) return candidate.words[at]! < best.words[at]!;
     }
     return false;

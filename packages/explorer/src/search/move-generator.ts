@@ -254,7 +254,7 @@ export class MoveGenerator {
     const { budgets, writer } = this;
     if (isQuiet && (this.isForgetless || this.messageCount === 0)) return unbounded;
 
-    let slot = budgets.leeway(process);
+    let slot = budgets.overdueTimers(process);
     if (slot !== noBudget && this.countPaused() > 0) slot = isQuiet ? budgets.pauseTimeouts : noBudget;
     slot = writer.availableSlot(slot);
     return slot === noBudget ? writer.availableSlot(budgets.timeouts(process)) : slot;
@@ -370,7 +370,7 @@ export class MoveGenerator {
     const failure = writer.applyOutcome(writer.vector, process, reactions.code[reaction + reactionWords.outcomes]!);
 
     for (let other = 0; other < layout.processes; other++) {
-      const at = layout.budgets + budgets.leeway(other);
+      const at = layout.budgets + budgets.overdueTimers(other);
       const local = this.local(other);
       if (other === process && isPause) writer.vector.set(at, reactions.timers(local).length);
       else if (other !== process && reactions.status(local) !== paused) writer.vector.set(at, 0);

@@ -12,7 +12,7 @@ export interface Layout {
   readonly processes: number;
   readonly budgets: number;
   /** The end of the fault budgets. If processes may pause, a count of overdue timers follows for each. */
-  readonly leeway: number;
+  readonly overdueTimers: number;
   readonly partition: number;
   readonly monitors: number;
   readonly messages: number;
@@ -21,11 +21,11 @@ export interface Layout {
 export function computeLayout(system: System, budgets: Budgets, monitors: number): Layout {
   const { processes } = system;
   const partition = processes + budgets.initial.length;
-  const leeway = budgets.leeway(0) === noBudget ? partition : processes + budgets.leeway(0);
+  const overdueTimers = budgets.overdueTimers(0) === noBudget ? partition : processes + budgets.overdueTimers(0);
   return {
     processes,
     budgets: processes,
-    leeway,
+    overdueTimers,
     partition,
     monitors: partition + 1,
     messages: partition + 1 + monitors,
@@ -77,7 +77,7 @@ export class Budgets {
   /** The slot that counts the timers that may still expire during a pause. Each pause refills it. */
   declare readonly pauseTimeouts: number;
   /** One slot per node, which counts the timers that its pause has made overdue. */
-  declare readonly leeway: SlotOf;
+  declare readonly overdueTimers: SlotOf;
   /** One slot per node, which holds its `Refund`. */
   declare readonly refunds: readonly number[] | undefined;
   declare private readonly faults: Faults;
@@ -96,10 +96,10 @@ export class Budgets {
 
     this.pauseTimeouts = mayPause(faults) ? this.allocateSlot(maxTimeoutsPerPause, 0) : noBudget;
     this.refunds = hasRefunds ? nodes.map(() => this.add(Refund.none, 0)) : undefined;
-    this.leeway = this.allocateLeeway(nodes);
+    this.overdueTimers = this.allocateOverdueTimers(nodes);
   }
 
-  private allocateLeeway(nodes: readonly NodeId[]): SlotOf {
+  private allocateOverdueTimers(nodes: readonly NodeId[]): SlotOf {
     const slots: number[] = [];
     if (mayPause(this.faults)) for (const node of nodes.keys()) slots[node * nodes.length] = this.add(0, 0);
     return slotLookup(slots, nodes.length, noBudget);

@@ -91,8 +91,8 @@ export class ClusterModel {
     effects: readonly Effect[],
     crash?: (unforced: number) => number,
   ): readonly MessageInFlight[] {
-    const firesOverdueTimer = node.leeway > 0 && isExpiry(input) && !this.isIdle && !this.hasPausedNode;
-    if (firesOverdueTimer) node.leeway--;
+    const firesOverdueTimer = node.overdueTimers > 0 && isExpiry(input) && !this.isIdle && !this.hasPausedNode;
+    if (firesOverdueTimer) node.overdueTimers--;
 
     advance(node, input, effects, this.follower);
     if (input.kind === "reply" || input.kind === "expire") this.flight.endCall(node, input.call);
@@ -176,7 +176,7 @@ export class ClusterModel {
    */
   isEarly(node: ModelNode, isQuiet = this.isQuiet): boolean {
     if (this.hasPausedNode) return !isQuiet;
-    return node.leeway === 0 && !(isQuiet && this.isIdle);
+    return node.overdueTimers === 0 && !(isQuiet && this.isIdle);
   }
 
   private get hasPausedNode(): boolean {
@@ -211,9 +211,9 @@ export class ClusterModel {
     if (node.status === "down") return;
 
     for (const other of this.nodes) {
-      if (other !== node && other.status !== "paused") other.leeway = 0;
+      if (other !== node && other.status !== "paused") other.overdueTimers = 0;
     }
-    if (node.status === "paused") node.leeway = node.local.expirable().length;
+    if (node.status === "paused") node.overdueTimers = node.local.expirable().length;
   }
 
   /**

@@ -19,7 +19,7 @@ export class ModelNode {
   /** Its side of a partition. */
   side = false;
   /** The number of its timers that a pause has made overdue, so that firing them isn't an early timeout. */
-  leeway = 0;
+  overdueTimers = 0;
   /** The number of messages that the run had sent when this node last crashed. */
   sentBeforeCrash = 0;
   /** Its handlers that have started but not finished, as of its last step. */
@@ -34,7 +34,7 @@ export class ModelNode {
 
   /** A key that is equal for nodes in equal states. It excludes the node's own fields, which the model doesn't know. */
   get identity(): string {
-    return [this.status, this.side, this.leeway, this.local.identity(false)].join();
+    return [this.status, this.side, this.overdueTimers, this.local.identity(false)].join();
   }
 
   /** Returns whether the request of a call, or a reply to it, is in flight. */

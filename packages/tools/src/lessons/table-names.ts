@@ -18,6 +18,9 @@ export interface NameProblem {
 /** The names that occur with one class of nodes. */
 type Names = Readonly<Record<"node" | "field" | "request", Set<string>>>;
 
+/** A node's log, and the key of a row. */
+const builtInNames = new Set(["$log", "$key"]);
+
 /** @param runs those of the reference and its mutants */
 export function findTableProblems(tables: TablesByClass, runs: readonly Trace[]): NameProblem[] {
   const namesByClass = collectNames(runs);
@@ -73,9 +76,12 @@ function listUsedNames({ node, rows = "", merge, columns, readBy }: TableDeclara
   const rules = Object.values(columns).flat();
   const conditions = rules.flatMap((rule) => (typeof rule === "string" ? [] : Object.entries(rule.when)));
   const templates = [merge, ...rules.map((rule) => (typeof rule === "string" ? rule : rule.label))];
-  const builtIn = ["", "$log", "$key", ...conditions.flatMap(([, pattern]) => listPaths(pattern))];
   const paths = [rows, ...conditions.map(([path]) => path), ...templates.flatMap(listPaths)];
-  const fields = paths.flatMap((path) => path.split(".")).filter((name) => !builtIn.includes(name));
+
+  // A placeholder in a condition's pattern captures a value, so its name needn't occur in the state.
+  const capturedNames = conditions.flatMap(([, pattern]) => listPaths(pattern));
+  const isField = (name: string) => name !== "" && !builtInNames.has(name) && !capturedNames.includes(name);
+  const fields = paths.flatMap((path) => path.split(".")).filter(isField);
   return { node: new Set(node === undefined ? [] : [node]), field: new Set(fields), request: new Set(readBy) };
 }
 

@@ -5,12 +5,15 @@ import type { Choice } from "@workbook/harness";
 import { budgetsOf, isLinkFault } from "@workbook/harness/internal";
 import { decodeToken } from "@workbook/token";
 
+/** A message's sender, receiver and kind, such as "1 0 vote". Browsers have stored grades in this format. */
+type MessageIdentity = `${number} ${number} ${string}`;
+
 export interface Schedule {
   readonly token: string;
   /**
    * What each message was, by its number. A token has only the numbers, and other code may give them to other messages.
    */
-  readonly messages: Readonly<Record<number, string>>;
+  readonly messages: Readonly<Record<number, MessageIdentity>>;
 }
 
 export function toSchedule(token: string, run: NarratedRun): Schedule {
@@ -50,7 +53,7 @@ export function showsFaultsOf(
 function listFaults(choices: readonly Choice[], messages: Schedule["messages"]): string[] {
   const faults = choices.flatMap((choice) =>
     "message" in choice && isLinkFault(choice.kind)
-      ? `${choice.kind} ${messages[choice.message]?.split(" ").at(-1)}`
+      ? `${choice.kind} ${readKind(messages[choice.message])}`
       : budgetsOf(choice),
   );
   return [...new Set(faults)].sort();
@@ -62,6 +65,14 @@ function listFaults(choices: readonly Choice[], messages: Schedule["messages"]):
  */
 export function identifyMessages({ arrows }: NarratedRun): Schedule["messages"] {
   return Object.fromEntries(
-    arrows.map(({ message, sender, receiver, label }) => [message, `${sender} ${receiver} ${/\w*/.exec(label)}`]),
+    arrows.map(({ message, sender, receiver, label }): [number, MessageIdentity] => {
+      const [kind] = label.split(/\W/);
+      return [message, `${sender} ${receiver} ${kind}`];
+    }),
   );
+}
+
+function readKind(identity: MessageIdentity | undefined): string | undefined {
+  const [_sender, _receiver, kind] = identity?.split(" ") ?? [];
+  return kind;
 }
