@@ -6,7 +6,7 @@ import { budgetsOf, isLinkFault } from "@workbook/harness/internal";
 import { decodeToken } from "@workbook/token";
 
 /** A message's sender, receiver and kind, such as "1 0 vote". Browsers have stored grades in this format. */
-type MessageIdentity = `${number} ${number} ${string}`;
+type MessageIdentity = string;
 
 export interface Schedule {
   readonly token: string;
@@ -65,7 +65,7 @@ function listFaults(choices: readonly Choice[], messages: Schedule["messages"]):
  */
 export function identifyMessages({ arrows }: NarratedRun): Schedule["messages"] {
   return Object.fromEntries(
-    arrows.map(({ message, sender, receiver, label }): [number, MessageIdentity] => {
+    arrows.map(({ message, sender, receiver, label }) => {
       const [kind] = label.split(/\W/);
       return [message, `${sender} ${receiver} ${kind}`];
     }),
