@@ -75,12 +75,15 @@ class ReferenceContext extends MarkdownThemeContext {
 
   /**
    * Adds an explicit anchor where TypeDoc's links would miss the heading. `Always` clashes with `always`, so its anchor
-   * gets a number: TypeDoc counts each overload of `always` for that, but VitePress counts only headings.
+   * gets a number: TypeDoc counts each overload of `always` for that, but VitePress counts only headings. The anchor
+   * of an abstract class has the modifier that its heading leaves out.
    */
   renderOwnAnchor(model) {
     const isNamesake = ({ name, signatures = [] }) =>
       signatures.length > 1 && name !== model.name && name.toLowerCase() === model.name.toLowerCase();
-    return model.parent?.children?.some(isNamesake) ? `<a id="${this.router.getAnchor(model)}"></a>\n\n` : "";
+    const isAbstractClass = model.kind === ReflectionKind.Class && model.flags.isAbstract;
+    const needsAnchor = isAbstractClass || model.parent?.children?.some(isNamesake);
+    return needsAnchor ? `<a id="${this.router.getAnchor(model)}"></a>\n\n` : "";
   }
 
   /**
