@@ -103,9 +103,13 @@ async function tryEdits(
 
 /** The subtle ones first, and those with a trivial run last. No two share a rule or a piece of code. */
 function selectQuestions(candidates: readonly Question[]): Question[] {
+  // Among the runs that break one guarantee, those that cite a rule are the cases that the lesson teaches.
+  const citedGuarantees = new Set(candidates.filter(({ rules }) => rules.length > 0).map(({ guarantee }) => guarantee));
+  const eligible = candidates.filter(({ rules, guarantee }) => rules.length > 0 || !citedGuarantees.has(guarantee));
+
   const selected: Question[] = [];
   const rank = ({ isSubtle, answer }: Question) => (isSubtle ? 2 : Number(answer.steps > 3));
-  for (const candidate of candidates.toSorted((left, right) => rank(right) - rank(left))) {
+  for (const candidate of eligible.toSorted((left, right) => rank(right) - rank(left))) {
     const { file, from, to } = candidate.edit;
     const sharesCode = selected.some(({ edit }) => edit.file === file && edit.from < to && from < edit.to);
     const sharesRule = selected.some((question) => mayShareRule(question, candidate));
