@@ -43,6 +43,15 @@ export async function search(
   expect(result).toHold();
 }
 
+/**
+ * Requires some schedule to reach the goal. The mover's timers may fire early: otherwise, every pause of a throttled
+ * copy would last until the clients have finished.
+ */
+export async function findRun({ explore }: RequirementTools, setup: Setup, goal: Goal): Promise<void> {
+  const faults = { ...none, timeouts: { mover: 2 } };
+  expect(await explore(bank(setup), { network: "multiset", faults, bound, sometimes: [goal] })).toHold();
+}
+
 /** Searches a story once for each row of faults. The faults of a row happen in the same run. */
 export async function searchEach(tools: RequirementTools, setup: Setup, rows: readonly Fault[][]): Promise<void> {
   for (const faults of rows) await search(tools, setup, combine(faults));

@@ -14,7 +14,7 @@ import { requirement } from "@workbook/grading";
 import { planStory } from "#given/stories.ts";
 import { copiesOnline, servesOtherRanges, writesDuringCopy } from "./availability.ts";
 import { copiesOnce, servesUntilLastPage } from "./large-copy.ts";
-import { checkArrival, checkDuringMove, restartOf, search, searchEach, searchOnly } from "./search.ts";
+import { checkArrival, checkDuringMove, findRun, restartOf, search, searchEach, searchOnly } from "./search.ts";
 import { repliesPromptly } from "./waits.ts";
 
 /** The first requirements let the old owner keep its rows, because you only delete those in a later step. */
@@ -42,12 +42,8 @@ requirement(
   "clients keep working during the bulk copy",
   { id: "online", points: 8, concept: "resharding", mutant: "stops-the-world", hint: "online" },
   async (tools) => {
-    await search(
-      tools,
-      { story: "deposit" },
-      {},
-      { ...beforeCleanUp, always: [copiesOnline], sometimes: [writesDuringCopy] },
-    );
+    await search(tools, { story: "deposit" }, {}, { ...beforeCleanUp, always: [copiesOnline] });
+    await findRun(tools, { story: "deposit" }, writesDuringCopy);
     for (const story of ["read", "delete", "transfer"] as const) await searchOnly(tools, { story }, copiesOnline);
 
     const setup = { story: "other-ranges" } as const;
