@@ -23,7 +23,8 @@ import { sizePictures } from "./markdown/picture-sizes.ts";
 import { makeScrollable } from "./markdown/scrolling.ts";
 import { insertWorkbenches } from "./markdown/workbench.ts";
 import { apiSidebar, findNextLesson, navigation, sidebar } from "./navigation.ts";
-import { configureSearch, indexOnlyOnce } from "./search.ts";
+import { leanPrerendering } from "./prerendering.ts";
+import { configureSearch } from "./search.ts";
 import { readEntries } from "./typedoc/entries.ts";
 import { referenceOnDemand } from "./typedoc/on-demand.ts";
 import { pruneHashMap, toSitePath } from "./urls.ts";
@@ -155,7 +156,7 @@ export default defineConfig({
     plugins: [
       siteFilesOnly(),
       developmentPage,
-      indexOnlyOnce,
+      leanPrerendering,
       workbenchModules(root, exercises),
       isPreview ? withoutSourceMaps : referenceOnDemand(root),
     ],

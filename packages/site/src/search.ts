@@ -11,7 +11,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Exercise } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
-import type { DefaultTheme, Plugin } from "vitepress";
+import type { DefaultTheme } from "vitepress";
 import { memberPrefixes } from "./markdown/guide-links.ts";
 import { sourceOf } from "./markdown/links.ts";
 
@@ -54,13 +54,6 @@ export const searchOptions = {
     const isForMaintainers = /\/(mutants|architecture|engine|hacking)/.test(url);
     return isForMaintainers ? 0.3 : 1;
   },
-};
-
-/** VitePress would index all pages again for the bundle that prerenders them, which never searches. */
-export const indexOnlyOnce: Plugin = {
-  name: "index-only-once",
-  enforce: "pre",
-  load: (id, options) => (options?.ssr && id === "/@localSearchIndex" ? "export default {};" : undefined),
 };
 
 export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
