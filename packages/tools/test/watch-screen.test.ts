@@ -150,7 +150,9 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     const screen = await terminal.waitForText("exit code 1");
     expect(screen).toMatch(/^00-warm-up: \d+ of 100 points\n/);
     expect(screen).toMatch(/\nstart [\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nTo fix: .*\nRule \d: events? [^.]+\. .*\nHint: /);
-    expect(screen).toMatch(/Not shown: \d+ of 66 events.*\n[\s\S]*▌.*\n.*npm run replay -- 00 \S+\n/);
+    expect(screen).toMatch(
+      /Not shown: \d+ of 66 events.*\nIn event 65, .*\n.*onOrder.*\n( +\d+ ▌.*\n){2}.*npm run replay -- 00 \S+\n/,
+    );
   });
 
   it.each(["first", "later"])("the dashboard grades on the same screen on a %s start", async (which) => {

@@ -11,7 +11,7 @@ import { EventEmitter } from "node:events";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { readMutants, reportSchema } from "@workbook/grading";
+import { type RequirementRecord, readMutants, reportSchema } from "@workbook/grading";
 import { createTempFolder } from "@workbook/test-kit";
 import { beforeEach, expect, it, vi } from "vitest";
 import { root } from "../src/installation.ts";
@@ -28,8 +28,8 @@ const files = Object.assign(new EventEmitter(), { close: async () => {} });
 let onEvent: (event: string) => void;
 /** Called after each grade that ran to its end. */
 let onFinished: () => void;
-/** Holds back the end of a grade. */
-let beforeEnd: () => Promise<void>;
+/** If set, a grade reports nothing from its first hidden requirement on, until this resolves. */
+let stall: (() => Promise<void>) | undefined;
 
 vi.mock("@workbook/course/internal/watch-sources", () => ({
   watchSources: (_: unknown, onChange: (changes: []) => void) => files.on("all", () => onChange([])),
@@ -40,15 +40,28 @@ vi.mock("../src/shutdown.ts", async (importOriginal) => ({
 }));
 vi.mock("@workbook/grading/run", async (importOriginal) => {
   const original = await importOriginal<typeof import("@workbook/grading/run")>();
-  const runRequirements: typeof original.runRequirements = async (settings, onRecord, signal, ...rest) => {
+  const runRequirements: typeof original.runRequirements = async (settings, onRecord, signal, early, ...rest) => {
+    if (typeof early !== "object") throw new Error("the command must listen for early failures");
+    const heldRecords: RequirementRecord[] = [];
     const countRecord: typeof onRecord = (record) => {
       onRecord?.(record);
       if (!signal?.aborted) onEvent(record.id);
     };
-    const running = original.runRequirements(settings, countRecord, signal, ...rest);
+    const holdOrCount: typeof onRecord = (record) => {
+      const isHeld = stall && (record.visibility === "hidden" || heldRecords.length > 0);
+      if (isHeld) heldRecords.push(record);
+      else countRecord(record);
+    };
+    const onFailure: typeof early.onFailure = (...args) => {
+      if (heldRecords.length === 0) early.onFailure?.(...args);
+    };
+
+    const running = original.runRequirements(settings, holdOrCount, signal, { ...early, onFailure }, ...rest);
     onEvent("start");
     const run = await running;
-    await beforeEnd();
+
+    await stall?.();
+    for (const record of heldRecords) countRecord(record);
     return run;
   };
   return { ...original, runRequirements };
@@ -67,7 +80,7 @@ beforeEach(() => {
   files.removeAllListeners();
   onEvent = () => {};
   onFinished = () => {};
-  beforeEnd = async () => {};
+  stall = undefined;
   rmSync(json, { force: true });
 });
 
@@ -209,10 +222,10 @@ it("a grade survives the duplicate of Ctrl-C that npm forwards", async () => {
   expect({ code, isStillHandled }).toEqual({ code: 130, isStillHandled: true });
 });
 
-it("the failing run of step 1 is printed before the grade ends, and only once", async () => {
+it("the failing run of step 1 is printed before a hidden requirement's result, and only once", async () => {
   write("forgets-what-it-shipped");
   let earlyOutput = "";
-  beforeEnd = async () => {
+  stall = async () => {
     await vi.waitUntil(() => readOutput().includes("hint:"), 120_000);
     earlyOutput = readOutput();
   };

@@ -51,8 +51,9 @@ it("Vitest keeps the finished steps green, and draws only the run of the current
   expect(out.match(/^Replay: .*/gm)).toEqual(["Replay: npm run replay -- 01 silence"]);
   expect(out).toMatch(/FAIL.*Step 4.*AC5.*\n( FAIL.*\n)+.*comes after step 3.*\n.*--all\n/);
   expect(out).toMatch(
-    / +coordinator .*\n(.*[│├┤].*\n)+[\s\S]*▌[\s\S]*\nTo fix: silence: [\s\S]*You are at step 3 of 5: Silence is a No/,
+    / +coordinator .*\n(.*[│├┤].*\n)+.*\nAt the start, the nodes ran the lines with ▌.*\n( +(\d+|↑) .*\n)+\nTo fix: silence: /,
   );
+  expect(out).toMatch(/\nTo fix: silence: .*\nRule 4: .*\nHint: .*\nYou are at step 3 of 5: Silence is a No\n/);
   expect(workbook("hint", "01", "silence", "--level", "3").out).toContain("--checkpoint 3");
 });
 

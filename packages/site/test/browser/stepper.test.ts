@@ -174,10 +174,10 @@ describe("the player of a long run", () => {
   beforeAll(async () => {
     longPage = toHtml(await countingRun({ nodes: ["counter"] }));
   });
-  const show = async (width: number, style = "") => {
+  const show = async (width: number, style = "", html = longPage) => {
     const page = await reader.newPage();
     await page.setViewportSize({ width, height: 720 });
-    await page.setContent(longPage.replace("<main", `<main style="${style}"`));
+    await page.setContent(html.replace("<main", `<main style="${style}"`));
     await page.locator(".where").waitFor({ state: "attached" });
     return page;
   };
@@ -239,6 +239,13 @@ describe("the player of a long run", () => {
       "count: 14 → 15",
     ]);
     expect(await page.getByRole("list", { name: "Legend" }).textContent()).toContain("stuck");
+    expect(await page.locator("div.row.bad").count()).toBe(0);
+  });
+
+  it("marks the event that violates a safety property, on a narrow board", async () => {
+    const violation = { property: "a limit", sentence: "counter passed 14", step: 30 };
+    const page = await show(360, "", toHtml({ ...(await countingRun()), violation }));
+    expect(await page.locator("div.row.bad > *").allTextContents()).toEqual(["29", "ping", "count: 14 → 15"]);
   });
 });
 
