@@ -124,7 +124,8 @@ function isOnlyHeader({ ran, isCut }: NotedLine): boolean {
 function drawCode(line: NotedLine, pieces: readonly string[], width: number): TextLine[] {
   const number = `${line.isReturn ? "↩" : ""}${line.line}`.padStart(gutter - 3);
   const bar = line.ran ? "▌" : " ";
-  const style = isOnlyHeader(line) ? "muted" : undefined;
+  // "emit" has no colour. Without a style, the code would bypass the painter, which escapes it for a picture.
+  const style = isOnlyHeader(line) ? "muted" : "emit";
 
   return pieces.map((piece, index) =>
     new TextLine(width)

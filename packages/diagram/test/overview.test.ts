@@ -1,0 +1,17 @@
+/** The picture of a run in the Vitest UI's banner. */
+import { expect, it } from "vitest";
+import { toOverviewSvg } from "../src/compact/overview.ts";
+import { randomRun } from "./support/random-runs.ts";
+import { parseXml } from "./support/xml.ts";
+
+it.each([
+  { form: "usual", length: 3, text: "const seen = new Set<number>();" },
+  { form: "compact", length: 60, text: "if (id < limit && isNew) {" },
+])("code with < or & keeps the $form picture well-formed", async ({ length, text }) => {
+  const run = await randomRun(1, 2, length);
+  const steps = run.steps.map((step) => ({ ...step, path: [{ file: "shop.ts", line: 7, text, ran: true }] }));
+
+  const picture = toOverviewSvg({ ...run, steps }, { width: 808, height: 440 });
+
+  expect(parseXml(picture).map((element) => element.text)).toContain(text);
+});
