@@ -43,10 +43,14 @@ interface RunningGroup {
 
 type OnGroup = (group: ResultGroup) => void;
 
+/**
+ * Node.js strips no types below `node_modules`, and under Wine it doesn't see that the workspaces there are links.
+ * Wine is where we test Windows, so both load everything through Vite.
+ */
+const canStripTypes = Reflect.get(process.features, "typescript") && process.platform !== "win32";
+
 /** Every suite loads the model checker, and none mocks it. A Node.js that strips types loads it faster than Vite. */
-const nativeModules = Reflect.get(process.features, "typescript")
-  ? [/\/packages\/(diagram|explorer|harness|properties|simulator|token)\/src\//]
-  : [];
+const nativeModules = canStripTypes ? [/\/packages\/(diagram|explorer|harness|properties|simulator|token)\/src\//] : [];
 
 /** Discards what the tests print. `npx vitest run --project NAME` shows it. */
 export async function runVitest(root: string, run: VitestRun, onGroup: OnGroup): Promise<void> {
