@@ -7,11 +7,14 @@ import { parseXml } from "./support/xml.ts";
 it.each([
   { form: "usual", length: 3, text: "const seen = new Set<number>();" },
   { form: "compact", length: 60, text: "if (id < limit && isNew) {" },
-])("code with < or & keeps the $form picture well-formed", async ({ length, text }) => {
+])("code with < or & keeps the $form picture well-formed", async ({ form, length, text }) => {
   const run = await randomRun(1, 2, length);
   const steps = run.steps.map((step) => ({ ...step, path: [{ file: "shop.ts", line: 7, text, ran: true }] }));
 
   const picture = toOverviewSvg({ ...run, steps }, { width: 808, height: 440 });
 
-  expect(parseXml(picture).map((element) => element.text)).toContain(text);
+  const elements = parseXml(picture);
+  const embedsDiagram = elements.some(({ name, parent }) => name === "svg" && parent !== undefined);
+  expect(embedsDiagram ? "usual" : "compact").toBe(form);
+  expect(elements.map((element) => element.text)).toContain(text);
 });
