@@ -33,6 +33,7 @@ beforeAll(async () => {
     requirement,
   }));
   ui = await startUi({ root, version, executor: "in-process", targets: { [exercise]: targets } }, false);
+  await waitForGrade();
 });
 
 afterAll(async () => {
@@ -40,12 +41,19 @@ afterAll(async () => {
   await ui.close();
 });
 
+/** Vitest's page drops the updates that arrive while it connects. Our banner polls, so it misses none. */
+async function waitForGrade(): Promise<void> {
+  const { page } = await watchedPage(browser);
+  await page.goto(await ui.run(exercise));
+  await page.locator("#workbook-banner.failed").waitFor(longWait);
+  await page.close();
+}
+
 /** The requirement's report, from the list of all, where those that were not asked for are skipped. */
 async function openReport(page: Page, mutant: string): Promise<void> {
   await page.goto(ui.url);
   // A click with the mouse would scroll the name, which is longer than its line, until its end is seen.
   await page.getByText(`[mutant:${mutant}]`).first().dispatchEvent("click", {}, longWait);
-  // A test's annotations arrive before its error, and the banner polls for the result.
   await page.getByTestId("report").locator("pre", { hasText: "Replay:" }).first().waitFor(longWait);
   await page.locator("#workbook-banner.failed").waitFor();
   await page.mouse.move(640, 700);
