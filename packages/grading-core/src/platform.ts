@@ -17,6 +17,8 @@ export interface TargetCode {
   readonly durations?: readonly number[] | undefined;
   /** Where its sources compare a growing value with a limit. */
   readonly limitChecks?: Bundle["limitChecks"];
+  /** True if it computes delays from the time, which a search freezes. @internal */
+  readonly stillClock?: boolean | undefined;
   /** Likely oversights in its sources. */
   readonly slips?: readonly Slip[] | undefined;
   /** How its exercise's runs are labeled in diagrams. The table also lists the nodes that the course provides. */

@@ -14,7 +14,7 @@ import {
   none,
   sometimes,
 } from "@workbook/harness";
-import { calm, constant, type Witness } from "@workbook/simulator";
+import { calm, constant, type Rng, type Witness } from "@workbook/simulator";
 import { describe, expect, it } from "vitest";
 import type { RequirementBody } from "../src/requirements/test-case.ts";
 import { createGrader, expectResult } from "./support.ts";
@@ -119,4 +119,36 @@ it.each<[string, Params, object]>([
     expectResult(await survey([pinging(params)], { network: "multiset", ...options })).toHold(),
   );
   expect(record).toMatchObject(expected);
+});
+
+it.each([true, false])("a search says that it tried one length of a delay from the clock: %s", async (stillClock) => {
+  const body: RequirementBody = async ({ explore }) =>
+    expectResult(await explore(pinging({ givesUpAt: 1 }), { network: "multiset", faults: none })).toHold();
+  const { status, coverage } = await grade(body, { stillClock });
+
+  expect(status).toBe("passed");
+  expect(coverage.includes("only one length")).toBe(stillClock);
+});
+
+describe("a stress run whose bound ends its overtime", () => {
+  const ticking = defineCluster("ticking", ({ ticks }: { ticks: number }) => ({
+    nodes: {
+      worker: (ctx) => {
+        let left = ticks;
+        const tick = () => (left-- > 0 ? ctx.setTimer("tick", 7) : ctx.decide("commit"));
+        return { onStart: tick, onTimer: tick };
+      },
+    },
+  }));
+  const faults = { ...calm, crashLoop: 0, sleepMs: 0 };
+
+  it.each([
+    ["passes code that needs the rest of it", 101_000, "passed"],
+    ["fails code that never finishes", 1e9, "failed"],
+  ])("%s", async (_, ticks, status) => {
+    const work = ({ stressSize }: Rng) => ({ cluster: ticking({ ticks: stressSize > 0 ? ticks : 1 }), ...goals });
+    const body: RequirementBody = async ({ fuzz }) =>
+      expectResult(await fuzz({ clusters: 1, faults, scenarios: { work } })).toHold();
+    expect(await createGrader(ticking)(body, { capacities: [10] })).toMatchObject({ status });
+  });
 });

@@ -14,7 +14,7 @@ import { ownNodes } from "../src/searches/trusted-searches.ts";
 export const expectResult = expect as unknown as (result: object) => ExplorationMatchers<void>;
 
 /** The constants that the graded code is said to contain. */
-type Constants = Pick<TargetCode, "capacities" | "durations" | "limitChecks">;
+type Constants = Pick<TargetCode, "capacities" | "durations" | "limitChecks" | "stillClock">;
 
 interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick<Platform, "reportSlowness"> {
   readonly points?: number;
@@ -26,11 +26,12 @@ interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick
 export function createGrader(build: (params: never) => Cluster) {
   return async (body: RequirementBody, options: Options = {}): Promise<RequirementRecord> => {
     const { points = 1, setting, target = { kind: "submission" }, visibility = "public" } = options;
-    const { capacities, durations, limitChecks, reportSlowness } = options;
+    const { capacities, durations, limitChecks, stillClock, reportSlowness } = options;
+    const constants = { capacities, durations, limitChecks, stillClock };
     const open = async ({ params }: Cluster) => ({ ...ownNodes(build(params as never)), close: async () => {} });
     const restore = providePlatform({
       surroundings: nodeHostEnvironment,
-      load: async () => ({ hash: "", capacities, durations, limitChecks, changes: () => "client.ts:7", open }),
+      load: async () => ({ hash: "", ...constants, changes: () => "client.ts:7", open }),
       turn: () => new Promise((resolve) => setImmediate(resolve)),
       progress: () => () => {},
       reportSlowness,

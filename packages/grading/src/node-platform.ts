@@ -68,6 +68,7 @@ async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCo
   const { hash, limits, limitChecks, labels, slips } = bundle;
   return {
     hash,
+    stillClock: limits?.stillClock,
     capacities: limits?.capacities,
     durations: limits?.durations,
     limitChecks,

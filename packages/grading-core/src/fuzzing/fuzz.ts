@@ -47,8 +47,8 @@ const extremes = {
  * replayed after the learner removes the constant. `clusters` is per size, and `nodes` is the maximum.
  */
 const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, nodes: 320 };
-/** The budget of simulated events for one stress size, and for all sizes together. */
-const stressEvents = { each: 400_000, total: 800_000 };
+/** The budget of simulated events for one stress run, for one size, and for all sizes together. */
+const stressEvents = { perRun: 100_000, each: 400_000, total: 800_000 };
 
 /** On a slower network, a large cluster always has some late message, and no run succeeds. */
 const largeClusterNetwork = { latency: uniform(0, 0.01) };
@@ -98,7 +98,7 @@ function* generateStressTrials(options: FuzzOptions, size: number): Generator<Tr
   for (let nth = 1; nth <= stress.clusters; nth++) {
     const number = clusters + extremes.clusters + nth;
     const [cluster, simulation, scenario] = generateTrial(scaledOptions, number, new Rng(number, clusters, size));
-    const smallerBounds = { bound: { events: stressEvents.each / 4 }, shrinkingEvents: shrinkingEvents / 4 };
+    const smallerBounds = { bound: { events: stressEvents.perRun }, shrinkingEvents: shrinkingEvents / 4 };
     yield [cluster, { ...simulation, ...smallerBounds }, scenario];
   }
 }
@@ -280,6 +280,8 @@ async function runStressTrials(
     const result = await simulateTrial({ ...context, log: stressLog }, trial);
     const { outcome, violation, coverage, notes } = result;
     if (violation) {
+      if (await passesInFullOvertime(context, trial, result)) return false;
+
       log.searches.push({ ...stressLog.searches[0]!, result: { ...result, notes: [...notes, note] } });
       return false;
     }
@@ -291,6 +293,19 @@ async function runStressTrials(
   }
 
   return allHeld && !signal.aborted;
+}
+
+/** A stress run's bound can cut its overtime short, which mustn't fail code that is only slow. */
+async function passesInFullOvertime(context: SearchContext, [cluster, options]: Trial, failed: Simulation) {
+  const run = failed.runs.at(-1);
+  const wasCutShort = run !== undefined && run.events >= stressEvents.perRun - 1;
+  if (!wasCutShort) return false;
+
+  // A second failure needs no counterexample.
+  const excuses = (options.eventually ?? []).map(({ name }) => name);
+  const longer = { ...options, seeds: [run.seed], audits: false, excuses, bound: { events: stressEvents.total } };
+  const { outcome } = await simulateTarget({ ...context, log: new SearchLog() }, cluster, longer);
+  return outcome === "held";
 }
 
 /** The last result is the one to report. */

@@ -94,6 +94,8 @@ export function recordOf(
   const shownRun = shownSearch && runOf(shownSearch);
   const unchecked = status === "passed" ? collectUnchecked(searches) : [];
   const caveats = unchecked.map((gap) => `not checked: ${describeUnchecked(gap)}`);
+  if (status === "passed" && log.hasFrozenDelays)
+    caveats.push("only one length was tried for each delay that is computed from ctx.now()");
 
   return {
     id: options.id,

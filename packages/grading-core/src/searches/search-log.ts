@@ -24,6 +24,8 @@ export class SearchLog {
   readonly widening = new Widening(this.budget);
   /** The number of states that the current search has found so far. */
   currentStates = 0;
+  /** True if a search has frozen the time from which the code computes a delay. */
+  hasFrozenDelays = false;
   /** The search on which a matcher failed. */
   failed: Search | undefined;
   /** The body gets a failing result behind a proxy, which notices whether it's read. */

@@ -69,12 +69,13 @@ async function exploreOrTest(
   const { testCase, log, signal } = context;
   const showProgress = createProgressLine(testCase);
   const options = { ...spec, ...controlSearch(context, spec, showProgress), executor };
+  const code = await platform().load(testCase);
+  if (code.stillClock) log.hasFrozenDelays = true;
 
   // A learner's own test has no points, and should say when it proves nothing.
   const isOwnTest = testCase.options.points === 0;
   if (isOwnTest || testCase.graded.depth === "glance") return explore(cluster, options);
 
-  const code = await platform().load(testCase);
   const { budget, widening } = log;
   const startWork = budget.searched;
   const { exploration: result, isWidened } = await widening.explore(cluster, options, code.labels?.provided ?? []);

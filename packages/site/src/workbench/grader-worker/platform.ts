@@ -43,6 +43,7 @@ function toTargetCode(submission: BundleResult): TargetCode {
   const bundle = unwrapBundle(submission);
   return {
     hash: bundle.hash,
+    stillClock: bundle.limits?.stillClock,
     capacities: bundle.limits?.capacities,
     durations: bundle.limits?.durations,
     limitChecks: bundle.limitChecks,
