@@ -93,9 +93,7 @@ export function recordOf(
   const shownSearch = pickShownSearch(status, log);
   const shownRun = shownSearch && runOf(shownSearch);
   const unchecked = status === "passed" ? collectUnchecked(searches) : [];
-  const caveats = unchecked.map((gap) => `not checked: ${describeUnchecked(gap)}`);
-  if (status === "passed" && log.hasFrozenDelays)
-    caveats.push("only one length was tried for each delay that is computed from ctx.now()");
+  const caveats = status === "passed" ? listCaveats(unchecked, log) : [];
 
   return {
     id: options.id,
@@ -129,6 +127,12 @@ export function recordOf(
     faultCode,
     run: shownRun && withPropertyId(shownRun.trace, shownSearch.conditions),
   };
+}
+
+function listCaveats(unchecked: readonly Unchecked[], { hasFrozenDelays }: SearchLog): string[] {
+  const caveats = unchecked.map((gap) => `not checked: ${describeUnchecked(gap)}`);
+  if (hasFrozenDelays) caveats.push("only one length was tried for each delay that is computed from ctx.now()");
+  return caveats;
 }
 
 /** An exploration is complete only if exhausted. A finished simulation or script has the outcome "held". */
