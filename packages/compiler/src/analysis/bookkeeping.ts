@@ -10,7 +10,7 @@ import type { MemberDefinitions } from "./member-definitions.ts";
 import { NumberFlow } from "./number-flow.ts";
 import { isPlainRecord, type Place, type Places } from "./places.ts";
 import { contextMethodOf } from "./promise-calls.ts";
-import { fieldName, nameOf, type SyntaxIndex } from "./syntax-index.ts";
+import { fieldName, isPath, nameOf, type SyntaxIndex } from "./syntax-index.ts";
 
 /** What the code does with a place, and with everything inside it. */
 interface Usage {
@@ -18,6 +18,8 @@ interface Usage {
   readonly reads: Node[];
   /** The expressions whose values go into it. */
   readonly stores: AnyNode[];
+  /** The expressions that only decide whether it's assigned. */
+  readonly conditions: Node[];
   isContainer: boolean;
 }
 
@@ -28,6 +30,7 @@ const safeMethods = new Map([
   ["Set", ["add", "has", "delete", "clear"]],
 ]);
 const logicalAssignments = new Set(["??=", "||=", "&&="]);
+const comparisons = new Set(["<", "<=", ">", ">=", "==", "===", "!=", "!=="]);
 
 export class Bookkeeping {
   readonly fields = new Map<string, number>();
@@ -71,7 +74,7 @@ export class Bookkeeping {
   private addCandidate(key: string | Variable, place: Place): void {
     // The `at` of `{ at: ctx.now() }` may only share its name with a field.
     const stores = place.initializers.filter((value) => this.syntax.requireParent(value).type !== "Property");
-    const usage: Usage = { reads: [], stores, isContainer: false };
+    const usage: Usage = { reads: [], stores, conditions: [], isContainer: false };
     if (!this.visit(place, usage)) return;
 
     // A flag or a setting has few values, so nothing is gained by leaving it out.
@@ -81,7 +84,7 @@ export class Bookkeeping {
     if (!usage.isContainer && !isTimestamp && !stores.some(varies)) return;
 
     this.usages.set(key, usage);
-    for (const value of stores.flatMap(listParts)) this.targets.set(value, key);
+    for (const value of [...stores.flatMap(listParts), ...usage.conditions]) this.targets.set(value, key);
   }
 
   private removeReadPlaces(): void {
@@ -105,6 +108,7 @@ export class Bookkeeping {
       } else if (parent.type === "AssignmentExpression" && parent.left === node) {
         if (this.guardsCode(parent)) return false;
         usage.stores.push(parent.right);
+        usage.conditions.push(...this.listConditions(parent));
         usage.reads.push(parent);
         values.push(parent.operator === "=" ? parent.right : parent);
       } else if (parent.type === "UpdateExpression") {
@@ -160,8 +164,27 @@ export class Bookkeeping {
 
   /** True for `sent ||= send()`, where the old value decides whether something happens. */
   private guardsCode({ operator, right }: AssignmentExpression): boolean {
-    const isPure = right.type === "Literal" || right.type === "Identifier" || this.isClockRead(right);
-    return logicalAssignments.has(operator) && !isPure;
+    return logicalAssignments.has(operator) && !this.isPure(right);
+  }
+
+  /** The operands of the test in `if (n > max) max = n`, provided that nothing else depends on it. */
+  private listConditions(assignment: AssignmentExpression): Node[] {
+    const statement = this.syntax.requireParent(assignment);
+    const outer = this.syntax.requireParent(statement);
+    const branch =
+      outer.type === "BlockStatement" && outer.body.length === 1 ? this.syntax.requireParent(outer) : outer;
+    const onlyStores = assignment.operator === "=" && isPath(assignment.left) && this.isPure(assignment.right);
+    if (statement.type !== "ExpressionStatement" || !onlyStores) return [];
+    if (branch.type !== "IfStatement" || branch.alternate) return [];
+
+    const { test } = branch;
+    if (test.type === "UnaryExpression" && test.operator === "!") return [test.argument];
+    return test.type === "BinaryExpression" && comparisons.has(test.operator) ? [test.left, test.right] : [];
+  }
+
+  private isPure(value: AnyNode): boolean {
+    const isDataField = this.places.privateFields.get(fieldName(value) ?? "")?.occurrences.includes(value) === true;
+    return value.type === "Literal" || value.type === "Identifier" || isDataField || this.isClockRead(value);
   }
 
   private isClockRead(node: AnyNode): boolean {

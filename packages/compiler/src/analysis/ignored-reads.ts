@@ -7,7 +7,7 @@ import { privateMark } from "@workbook/harness";
 import type { AnyNode, CallExpression, Node } from "acorn";
 import type { Bookkeeping } from "./bookkeeping.ts";
 import { isUnreadField, type RecordFlowOptions } from "./record-flow.ts";
-import { fieldName, keyName, type SyntaxIndex } from "./syntax-index.ts";
+import { fieldName, isPath, keyName, type SyntaxIndex } from "./syntax-index.ts";
 
 interface IgnoredReads {
   readonly calls: readonly Node[];
@@ -85,9 +85,4 @@ function receiverOf({ callee }: CallExpression): Node {
 /** True for a call such as `this.ctx.now()`, which behaves the same when it's wrapped in an arrow function. */
 function isPlainCall(call: AnyNode): call is CallExpression {
   return call.type === "CallExpression" && call.arguments.length === 0 && isPath(call.callee);
-}
-
-function isPath(node: AnyNode): boolean {
-  if (node.type === "MemberExpression") return !node.computed && isPath(node.object);
-  return node.type === "Identifier" || node.type === "ThisExpression";
 }

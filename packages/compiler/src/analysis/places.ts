@@ -62,7 +62,9 @@ export class Places {
 
     for (const access of this.syntax.listNodes("MemberExpression")) {
       const name = nameOf({ key: access.property, computed: access.computed });
-      if (!fields.get(name)?.occurrences.includes(access)) fields.delete(name);
+      // `Math.max` and `console.log` only share their names with a field.
+      const isBuiltIn = ["Math", "console"].includes(this.syntax.globalName(access.object) ?? "");
+      if (!isBuiltIn && !fields.get(name)?.occurrences.includes(access)) fields.delete(name);
     }
 
     for (const member of members.filter((member) => fields.has(nameOf(member)))) {

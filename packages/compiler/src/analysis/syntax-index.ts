@@ -199,6 +199,12 @@ export function identifierName(node: AnyNode): string {
   return node.type === "Identifier" ? node.name : "";
 }
 
+/** True for a chain of names, such as `this.stats.sent`. */
+export function isPath(node: AnyNode): boolean {
+  if (node.type === "MemberExpression") return !node.computed && isPath(node.object);
+  return node.type === "Identifier" || node.type === "ThisExpression";
+}
+
 /** True for a name such as `onPrepare`, which the harness may call. */
 export function isHandlerName(name: string): boolean {
   return /^on[A-Z]/.test(name);
