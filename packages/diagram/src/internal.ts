@@ -13,6 +13,5 @@ export { plotRun } from "./svg/plot.ts";
 export { CodeFrames } from "./text/code-frames.ts";
 export { describeLoop } from "./text/step-text.ts";
 export { describeEvidence } from "./words/evidence.ts";
-export type { NotedLine } from "./words/path-notes.ts";
 export { labelRun } from "./words/run-labels.ts";
 export { describeSetup } from "./words/setup.ts";

@@ -107,7 +107,8 @@ export function markCitedSteps({ citations = [] }: Outline, run: Trace, id = "")
 
   const { length } = run.steps;
   const { loopFrom = length } = run.violation;
-  const steps = findMatch(row.events, listEvents(run)) ?? findMatch(row.events, listEvents(repeatLoop(run))) ?? [];
+  const findIn = (trace: Trace) => findMatch(row.events ?? [], listEvents(trace), run.violation);
+  const steps = findIn(run) ?? findIn(repeatLoop(run)) ?? [];
   const inFirstTurn = steps.map((step) => (step < length ? step : step - length + loopFrom));
   const citedSteps = [...new Set(inFirstTurn)].sort((left, right) => left - right);
   return citedSteps.length === 0 ? run : { ...run, violation: { ...run.violation, citedSteps } };
@@ -131,7 +132,8 @@ export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure
 function findRow(citations: readonly CitationRow[], { id, run }: Pick<Failure, "id" | "run">): CitationRow | undefined {
   const violation = run?.violation ?? { property: "", sentence: "" };
   const rows = citations.filter((row) => (row.requirements?.includes(id) ?? true) && matchesViolation(row, violation));
-  const findIn = (events: readonly RunEvent[]) => rows.find((row) => occursIn(row.events ?? [], events));
+  const findIn = (events: readonly RunEvent[]) =>
+    rows.find((row) => occursIn(row.events ?? [], events, run?.violation));
 
   const row = findIn(run ? listEvents(run) : []);
   if (run?.violation?.loopFrom === undefined || row?.rules.length !== 0) return row;

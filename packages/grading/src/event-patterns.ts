@@ -3,6 +3,7 @@
  * states carry the values of variables, so it reads each event once. docs/instructors/exercise-reference.md documents
  * the syntax.
  */
+import type { TraceViolation } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
 import type { RunEvent } from "./run-events.ts";
 
@@ -10,6 +11,12 @@ import type { RunEvent } from "./run-events.ts";
 type Bindings = Readonly<Record<string, string>>;
 
 const prefixes = ["then", "no", "never"] as const;
+
+/** These only name a node or a moment. No code has done anything in them, so they have no step to cite. */
+const uncitedActions = new Set(["starts", "is blamed", "the run ends"]);
+
+/** What a violation is about. */
+type Topic = Pick<TraceViolation, "data" | "nodes">;
 
 interface Pattern {
   /**
@@ -42,14 +49,39 @@ function toRegExpSource(glob: string): string {
 }
 
 /** True if the events contain a match of the patterns, in their order. */
-export function occursIn(sources: readonly string[], events: readonly RunEvent[]): boolean {
-  return findMatch(sources, events) !== undefined;
+export function occursIn(sources: readonly string[], events: readonly RunEvent[], topic?: Topic): boolean {
+  return findMatch(sources, events, topic) !== undefined;
 }
 
-/** The indexes of the steps in which the patterns match, or `undefined` if they don't. */
-export function findMatch(sources: readonly string[], events: readonly RunEvent[]): number[] | undefined {
+/**
+ * The indexes of the steps in which the patterns match, or `undefined` if they don't. Of several matches, it takes the
+ * last one that involves a node of the violation, or else the last of all.
+ */
+export function findMatch(
+  sources: readonly string[],
+  events: readonly RunEvent[],
+  { data = {}, nodes = [] }: Topic = {},
+): number[] | undefined {
   const patterns = sources.map(parsePattern);
+  const matches = listMatches(patterns, events).filter(({ bindings }) => agreesWith(data, patterns, bindings));
 
+  const involvesNode = ({ bindings }: PartialMatch) => Object.values(bindings).some((value) => nodes.includes(value));
+  const match = matches.findLast(involvesNode) ?? matches.at(-1);
+  return match && [...new Set(match.steps)];
+}
+
+/** If a violation's data has `order: 7`, and the patterns have variables for `order`, one of those must be 7. */
+function agreesWith(data: NonNullable<Topic["data"]>, patterns: readonly Pattern[], bindings: Bindings): boolean {
+  const conditions = patterns.flatMap((pattern) => pattern.conditions);
+  return Object.entries(data).every(([field, expected]) => {
+    const onField = conditions.filter(({ path, value }) => path.split(".").at(-1) === field && value.startsWith("$"));
+    const values = onField.flatMap(({ value }) => bindings[value] ?? []);
+    return values.length === 0 || values.includes(String(expected));
+  });
+}
+
+/** The matches of all the patterns, in the order in which they end. */
+function listMatches(patterns: readonly Pattern[], events: readonly RunEvent[]): PartialMatch[] {
   // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, which leaves
   // fewer events in between that could match a `no` pattern.
   let lastStage = createStage();
@@ -78,8 +110,7 @@ export function findMatch(sources: readonly string[], events: readonly RunEvent[
   const wholeMatches = [...matches.values()].filter(
     ({ end, bindings }) => !hasAny(forbidden, events.slice(end + 1), bindings) && !hasAny(absent, events, bindings),
   );
-  const latest = wholeMatches.sort((left, right) => left.end - right.end).at(-1);
-  return latest && [...new Set(latest.steps)];
+  return wholeMatches.sort((left, right) => left.end - right.end);
 }
 
 interface Transition {
@@ -108,8 +139,7 @@ function advance({ from, awaited }: Transition, events: readonly RunEvent[], ind
   const isGapClean = (end: number, bindings: Bindings) =>
     forbidden.length === 0 || !hasAny(forbidden, events.slice(end + 1, index), bindings);
 
-  // The last event is the artificial "the run ends", which has no step to highlight.
-  const newSteps = index === events.length - 1 ? [] : [event.step];
+  const newSteps = uncitedActions.has(event.action) ? [] : [event.step];
   return [...matches.values()].filter(mayFollow).flatMap(({ end, steps, bindings }) =>
     bind(awaited, event, bindings)
       .filter((extended) => isGapClean(end, extended))

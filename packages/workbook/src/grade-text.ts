@@ -158,7 +158,9 @@ function fullFailureLines(failure: ShownFailure, replayed: CompactRun | undefine
   lines.push(...slipLines(failure), "");
 
   if (run) lines.push(drawRun(run, 2, maxReportLines), "");
-  const details = replayed?.drawDetails(Math.max(40, readColumns() - 2), maxReportLines, paint) ?? [];
+  const width = Math.max(40, readColumns() - 2);
+  const details = replayed?.drawDetails(width, maxReportLines, paint) ?? [];
+  details.push(...(replayed?.drawFurtherCode(width, maxReportLines - details.length, paint) ?? []));
   if (details.length > 0) lines.push(...details, "");
   lines.push(bold(red(`✗ ${message}`)));
   if (run) lines.push(...describeSetup(run).map(({ topic, text }) => labelled(topic, text)));

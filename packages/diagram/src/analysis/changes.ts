@@ -6,6 +6,7 @@ import { clip, printable } from "../printable.ts";
 import { isObject } from "../words/labels.ts";
 import { parseFields } from "./fields.ts";
 import { isProvided } from "./roles.ts";
+import { findLastTimers, followTimers } from "./timers.ts";
 
 /** One value that changed. A missing value is null. */
 export interface Change {
@@ -175,10 +176,10 @@ function joinWithin(items: readonly string[], columns: number): string {
 /** A line to print under a step. */
 export interface ChangeLine {
   readonly text: string;
-  /** Present if the change destroys stored data. */
+  /** Present if the change destroys stored data, or a stuck node's last timer. */
   readonly loss?: "removal" | "overwrite";
   /** Present if the line isn't about a field. */
-  readonly topic?: "nothing stored" | "timer";
+  readonly topic?: "nothing stored" | "timer" | "last timer";
 }
 
 function toLine(change: Change): ChangeLine {
@@ -194,35 +195,18 @@ function toLine(change: Change): ChangeLine {
  * timers.
  */
 export function describeSteps(trace: Trace): ChangeLine[][] {
-  const timers = describeTimers(trace);
+  const timers = followTimers(trace).changes;
+  const lastTimers = findLastTimers(trace);
   const ownNodes = new Set(trace.nodes.filter((node) => !isProvided(trace, node)));
 
   return listChanges(trace).map(({ changes, storesNothing }, index) => {
     if (!ownNodes.has(itemAt(trace.steps, index).node ?? "")) return [];
 
-    const timerLines = itemAt(timers, index).map((text): ChangeLine => ({ text, topic: "timer" }));
+    const lastTimer = lastTimers.get(index);
+    const timerLines: ChangeLine[] = lastTimer
+      ? [{ text: lastTimer, topic: "last timer", loss: "removal" }]
+      : itemAt(timers, index).map((text) => ({ text, topic: "timer" }));
     if (storesNothing) return [{ text: "stores nothing", topic: "nothing stored" }, ...timerLines];
     return [...changes.map(toLine), ...timerLines];
-  });
-}
-
-/** The timers that each step sets or cancels. Cancelling one that isn't running changes nothing. */
-function describeTimers({ steps, labels }: Trace): string[][] {
-  const runningByNode = new Map<NodeId | undefined, Set<string>>();
-  return steps.map(({ node, choice, effects }) => {
-    const running = (choice.kind !== "restart" && runningByNode.get(node)) || new Set<string>();
-    runningByNode.set(node, running);
-    if (choice.kind === "timer") running.delete(choice.name);
-
-    return effects.flatMap((effect) => {
-      if ("name" in effect && labels?.plumbing?.includes(effect.name)) return [];
-      if (effect.kind === "cancelTimer") {
-        const wasRunning = running.delete(effect.name);
-        return wasRunning ? `cancels timer ${printable(effect.name)}` : [];
-      }
-      if (effect.kind !== "setTimer") return [];
-      running.add(effect.name);
-      return `sets timer ${printable(effect.name)}`;
-    });
   });
 }

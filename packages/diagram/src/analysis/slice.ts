@@ -13,6 +13,7 @@ import type { Row } from "../layout/rows.ts";
 import { firesEarly, indexMessages } from "../layout/run-index.ts";
 import { listChanges } from "./changes.ts";
 import { isProvided } from "./roles.ts";
+import { findLastTimers } from "./timers.ts";
 
 /** A fault, as a summary counts it. */
 export type Fault = (typeof faultKinds)[BudgetName]["noun"];
@@ -85,13 +86,14 @@ export function findKeptRows(trace: Trace, rows: readonly Row[]): ReadonlySet<nu
 }
 
 /**
- * The violation, the rule's events, and the faults. A run may have hundreds of drops, so the kinds of fault are
- * interleaved, which keeps a rare kind near the front.
+ * The violation, the rule's events, the ends of the stuck nodes' last timers, and the faults. A run may have hundreds
+ * of drops, so the kinds of fault are interleaved, which keeps a rare kind near the front.
  */
 function listMarkedSteps(trace: Trace): number[] {
   const faults = trace.steps.flatMap((step, index) => listFaults(step).map((kind) => ({ kind, index }))).reverse();
   const faultSteps = takeTurns(groupBy(faults, ({ kind }) => kind)).map(({ index }) => index);
-  return [findViolatingStep(trace), ...(trace.violation?.citedSteps ?? []), ...faultSteps];
+  const citedSteps = trace.violation?.citedSteps ?? [];
+  return [findViolatingStep(trace), ...citedSteps, ...findLastTimers(trace).keys(), ...faultSteps];
 }
 
 /** The steps that a fold keeps, and the other ones that aren't idle, each list by importance. */

@@ -6,7 +6,8 @@
 import type { Trace, TraceStep } from "@workbook/harness";
 import { type FunctionCall, findFailedCall, firstOf, formatDuration, itemAt } from "@workbook/harness/internal";
 import { describeChange } from "../analysis/changes.ts";
-import { findOpeningRow } from "../analysis/opening-row.ts";
+import { listOpeningRows } from "../analysis/opening-rows.ts";
+import { findLastTimers } from "../analysis/timers.ts";
 import { layOut } from "../layout/layout.ts";
 import type { Row } from "../layout/rows.ts";
 import { printable } from "../printable.ts";
@@ -56,6 +57,8 @@ export interface NarratedRun extends RunOnBoard {
   readonly call?: FunctionCall;
   /** The index of the row to select first, if the run records which lines of code ran. @internal */
   readonly openingRow?: number;
+  /** The rows whose lines follow those of the opening row. @internal */
+  readonly furtherRows?: readonly number[];
   /** The figure, if a lesson has a story for this run. @internal */
   readonly figure?: Figure;
 }
@@ -91,11 +94,12 @@ export function narrateRun(trace: Trace): NarratedRun {
   });
 
   const board = runOnBoard(trace);
-  const summarizedRows = board.rows.map((row, index) => ({ ...row, summary: summarizeRow(layout, index) }));
+  const lastTimers = findLastTimers(trace);
+  const summarizedRows = board.rows.map((row, index) => ({ ...row, summary: summarizeRow(layout, index, lastTimers) }));
   const run = { ...board, rows: summarizedRows, told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
-  const openingRow = findOpeningRow(trace, rows);
+  const [openingRow, ...furtherRows] = listOpeningRows(trace, rows);
   const call = findFailedCall(trace);
-  return { ...run, ...(openingRow !== undefined && { openingRow }), ...(call && { call }) };
+  return { ...run, ...(openingRow !== undefined && { openingRow, furtherRows }), ...(call && { call }) };
 }
 
 function listEffects(steps: readonly TraceStep[]): string[] {

@@ -3,7 +3,7 @@ import { baseStyle } from "./style.ts";
 
 /**
  * The page limits the height of the board and its tables with `--room`. In a pane, the code gets five lines, and more
- * if that folds no event. A longer path opens at its end, where the effects usually are.
+ * if that folds no event.
  */
 export const playerStyle = `${baseStyle}
 .player{container-type:inline-size;--limit:var(--room,min(70vh,680px))}
@@ -53,6 +53,9 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .path :is(.header,.return){margin-top:3px}
 .path .return::before{content:"↩";position:absolute;left:29px;font-size:12px;line-height:18px;color:var(--soft)}
 .path .header code,.path .cut small{font-weight:700}
+.further{margin-top:6px;border-top:1px solid var(--line)}
+.further button{min-height:24px;padding:0 6px;font-size:13px;color:var(--ink);background:none;text-decoration:underline var(--edge);text-underline-offset:3px;outline-offset:-2px}
+.further .path{margin-top:0}
 ol.effects{padding-left:20px}
 ul{list-style:none}
 ul.changes{margin-top:6px;color:var(--soft)}
@@ -71,7 +74,7 @@ summary{cursor:pointer;color:var(--soft)}
 .pane :is(.acts,.remarks,.broken),.bare :is(.tables,.beside){display:none}
 .pane .beside{max-height:96px;padding:0 12px 8px;overflow:auto;outline-offset:-3px}
 .pane:not(.bare){--limit:calc(var(--room) - 96px)}
-@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.path,.details>.printed){display:none}.pane details{margin-top:6px}}
+@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.path,.further,.further+.title,.details>.printed){display:none}.pane details{margin-top:6px}}
 @container (max-width:480px){.beside{padding:8px 12px 12px}.sentence{margin-top:6px;font-size:15px}}
 @container (min-width:900px){
 .pane .stage{--limit:var(--room)}
@@ -83,11 +86,11 @@ summary{cursor:pointer;color:var(--soft)}
 @container (min-width:481px){
 .bare.shows-path .frame{--whole:var(--room,min(80vh,680px));display:flex;flex-direction:column;max-height:var(--whole)}
 .bare.shows-path .stage{flex:none;--limit:calc(var(--whole) - clamp(96px,var(--whole) - 70px - var(--rows)*17px,min(var(--whole)*.5,var(--path-lines)*24px)))}
-.bare.shows-path .beside{display:flex;flex-direction:column-reverse;max-height:none;padding:0;border:0}
-.bare.shows-path .details>.path{display:block;margin-top:4px}
+.bare.shows-path .beside{display:block;max-height:none;padding:0;border:0}
+.bare.shows-path .details>:is(.path,.further){display:block;margin-top:4px}
 .bare.shows-path .header:not(.ran){flex-wrap:nowrap;white-space:nowrap}
 .bare.shows-path .header:not(.ran) code{white-space:pre;overflow:hidden;text-overflow:ellipsis}
-.bare.shows-path :is(.legend,.details>:not(.path)){display:none}
+.bare.shows-path :is(.legend,.details>:not(.path,.further)){display:none}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}
 `;

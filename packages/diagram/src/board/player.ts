@@ -87,7 +87,9 @@ export class RunPlayer {
     const controls = html("div", { class: "acts", role: "group", "aria-label": "Time" }, sidePanel);
     this.buttons = this.createButtons(controls);
     this.eventLabel = html("span", { class: "where" }, controls);
-    this.panel = new RowPanel(sidePanel, options.isBrief === true);
+    this.panel = new RowPanel(sidePanel, options.isBrief === true, (rows) =>
+      pane ? this.select(rows) : this.open(rows),
+    );
     this.legend = html("ul", { class: "legend", "aria-label": "Legend" }, sidePanel);
     keys.addEventListener("keydown", (event) => this.onKeyDown(event as KeyboardEvent), this.listeners);
     this.show(run);
@@ -99,7 +101,9 @@ export class RunPlayer {
     this.run = run;
     this.player.classList.toggle("has-paths", run.openingRow !== undefined);
     // The room for the code depends on the run alone, so that the board stays in place from event to event.
-    const lineCount = run.told[run.openingRow ?? 0]?.path?.length ?? 0;
+    const lineCount = [run.openingRow ?? 0, ...(run.furtherRows ?? [])].flatMap(
+      (row) => run.told[row]?.path ?? [],
+    ).length;
     this.player.style.setProperty("--path-lines", String(lineCount));
     this.player.style.setProperty("--rows", String(run.rows.length));
     this.tables.load(run);

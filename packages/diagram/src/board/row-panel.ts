@@ -15,13 +15,17 @@ import type { NarratedRun, RowDetails } from "./narrated-run.ts";
 export class RowPanel {
   private readonly details: HTMLElement;
   private readonly isBrief: boolean;
+  private readonly onSelect: (rowCount: number) => void;
+  private readonly resizes: ResizeObserver;
   /** True if the reader expanded the nodes that took no step. */
   private showsAll = false;
   /** True if the reader expanded the effects and nodes in brief mode. */
   private showsMore = false;
 
   /** @param isBrief true to collapse the effects and nodes */
-  constructor(into: HTMLElement, isBrief: boolean) {
+  constructor(into: HTMLElement, isBrief: boolean, onSelect: (rowCount: number) => void) {
+    this.onSelect = onSelect;
+    this.resizes = new ResizeObserver(() => revealEndOfPath(into));
     this.details = html("div", { class: "details" }, into);
     this.isBrief = isBrief;
   }
@@ -38,6 +42,9 @@ export class RowPanel {
     renderChanges(run, rowCount - 1, details);
     renderCode(row, details);
     renderList("printed", printed, details);
+    const furtherRows = rowCount - 1 === run.openingRow ? (run.furtherRows ?? []) : [];
+    for (const further of furtherRows) this.renderFurther(run, further);
+    if (furtherRows.length > 0) html("p", { class: "title" }, details, `Back to ${nameRow(run, rowCount - 1)}`);
 
     const onToggle = (isOpen: boolean) => {
       this.showsMore = isOpen;
@@ -47,6 +54,27 @@ export class RowPanel {
       : details;
     renderList("effects", effects, container);
     this.renderNodes(run, rowCount, lanes, container);
+
+    // An observer also reports once at the start, as soon as the new lines have a size.
+    this.resizes.disconnect();
+    this.resizes.observe(details.parentElement ?? details);
+  }
+
+  /** Another event's lines, below a button that selects it. */
+  private renderFurther(run: NarratedRun, row: number): void {
+    const event = itemAt(run.told, row);
+    const [lane = 0, ...otherLanes] = event.lanes;
+    const subject = otherLanes.length > 0 ? "the nodes" : itemAt(run.lanes, lane).title;
+    const preposition = itemAt(run.rows, row).number === undefined ? "At" : "In";
+
+    const section = html("div", { class: "further" }, this.details);
+    html("button", { type: "button" }, section, `${preposition} ${nameRow(run, row)}, ${subject} ran:`).onclick =
+      () => {
+        // The button is about to go, and the arrow keys need the focus to stay in the player.
+        this.details.parentElement?.focus({ preventScroll: true });
+        this.onSelect(row + 1);
+      };
+    renderCode(event, section);
   }
 
   /** The nodes' states after the current row. Those of the nodes that took no step are in a collapsible section. */
@@ -61,6 +89,18 @@ export class RowPanel {
     });
     for (const lane of others) renderNode(run, rowCount, lane, rest);
   }
+}
+
+function nameRow({ rows }: NarratedRun, row: number): string {
+  const { number } = itemAt(rows, row);
+  return number === undefined ? "the start" : `event ${number}`;
+}
+
+/** In a panel that has only code, a long path opens at its end, where the effects usually are, above the next title. */
+function revealEndOfPath(panel: HTMLElement): void {
+  const end = panel.querySelector(".further button") ?? panel.querySelector(".path");
+  if (!end || !panel.closest(".bare")) return;
+  panel.scrollTop += end.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom;
 }
 
 function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLElement): void {

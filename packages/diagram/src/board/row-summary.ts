@@ -11,8 +11,9 @@ const recordKinds: readonly MarkKind[] = ["force", "write"];
 /** What can cause a step. The cause is the step's first mark. */
 const triggerKinds: readonly MarkKind[] = ["arrival", "timer", ...nodeEventNames];
 
-export function summarizeRow(layout: Layout, row: number): RowSummary {
-  const { marks, number } = itemAt(layout.rows, row);
+/** @param lastTimers what to say about the steps that leave a stuck node without a timer */
+export function summarizeRow(layout: Layout, row: number, lastTimers: ReadonlyMap<number, string>): RowSummary {
+  const { marks, number, steps } = itemAt(layout.rows, row);
   const [firstMark] = marks;
   const hasTrigger = number !== undefined && firstMark && triggerKinds.includes(firstMark.kind);
   const trigger = hasTrigger ? firstMark : undefined;
@@ -26,6 +27,7 @@ export function summarizeRow(layout: Layout, row: number): RowSummary {
   // "Then crashes" has to come last, or the node would seem to act after its crash.
   const crashes = effects.some(({ kind }) => kind === "crash");
   const actions = listTexts(crashes ? [...actionKinds, ...recordKinds, "crash"] : actionKinds);
+  actions.push(...steps.flatMap((step) => lastTimers.get(step) ?? []));
   const records = crashes ? [] : listTexts(recordKinds);
   return {
     ...describeEvent(layout, row, trigger),

@@ -4,7 +4,7 @@
  * are tried (a diagram with a lane per node, and a plain list), and the one that omits less is shown. analysis/slice.ts
  * ranks the events, and defines "marked" and "kept".
  *
- * Below the events go the fields that the violation names and, for a replayed run, the lines that one event ran.
+ * Below the events go the fields that the violation names and, for a replayed run, the lines that a few events ran.
  */
 
 import type { Trace } from "@workbook/harness";
@@ -112,7 +112,14 @@ export class CompactRun {
     const details = this.drawDetails(width, this.measureCodeRoom(height - printed.length), paint);
     const run = this.drawEvents(width, height - printed.length - details.length, paint);
     const isWhole = run.isWhole && details.length === this.drawDetails(width, Infinity).length;
-    return { ...run, isWhole, lines: [...printed, ...run.lines, ...details] };
+    const lines = [...printed, ...run.lines, ...details];
+    return { ...run, isWhole, lines: [...lines, ...this.drawFurtherCode(width, height - lines.length, paint)] };
+  }
+
+  /** Fills spare lines with the code of further events, unless the reader has selected another one. */
+  drawFurtherCode(width: number, height: number, paint?: Painter): string[] {
+    const { frames, selectedRow } = this;
+    return frames && selectedRow === frames.openingRow ? frames.drawFurther(width, height, paint) : [];
   }
 
   /** The fields that the violation names, and the lines that the selected event ran. */

@@ -1,6 +1,6 @@
 /**
  * A picture of a whole run for a given room: a figure if it fits, and otherwise the compact text, which can leave
- * events out. Below it are the lines that one event ran.
+ * events out. Below it are the lines that a few events ran.
  */
 import type { Trace } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
@@ -49,7 +49,10 @@ export function toOverviewSvg(trace: Trace, room: { readonly width: number; read
   if (picture && details.length === 0) return picture.markup;
 
   const top = picture?.height ?? margin;
-  const lines = picture ? details : run.draw(columns, maxLines, paint).lines;
+  const spareLines = Math.floor((roomForFigure - top) / cell.height);
+  const lines = picture
+    ? [...details, ...run.drawFurtherCode(columns, spareLines, paint)]
+    : run.draw(columns, maxLines, paint).lines;
 
   // Each character has its own position, because a sign from a fallback font would shift the rest of its line.
   const x = Array.from({ length: columns }, (_, column) => formatCoordinate(margin + column * cell.width)).join(" ");

@@ -19,7 +19,7 @@ export const Weight = {
   send: 2,
   /** A log write, an emitted observation, a change that removes or overwrites data, or the note "stores nothing". */
   record: 3,
-  /** The event's trigger, a decision, or a crash. */
+  /** The event's trigger, a decision, a crash, or the end of a stuck node's last timer. */
   essential: 6,
 } as const;
 
@@ -63,6 +63,7 @@ export function listPhrases(layout: Layout, row: number, changes: readonly Chang
 }
 
 function weighChange({ loss, topic }: ChangeLine): number {
+  if (topic === "last timer") return Weight.essential;
   if (topic === "timer") return Weight.timer;
   return loss || topic === "nothing stored" ? Weight.record : Weight.detail;
 }

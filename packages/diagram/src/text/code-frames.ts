@@ -1,6 +1,6 @@
 /** The lines that each event of a run ran, as terminal text. */
 import type { Trace } from "@workbook/harness";
-import { findOpeningRow } from "../analysis/opening-row.ts";
+import { listOpeningRows } from "../analysis/opening-rows.ts";
 import { buildRows, type Row } from "../layout/rows.ts";
 import { clip, displayWidth, printable, wrap, wrapWithin } from "../printable.ts";
 import { describePath, type NotedLine } from "../words/path-notes.ts";
@@ -14,12 +14,15 @@ const maxRowsPerLine = 3;
 const marginShare = 0.6;
 /** The fewest columns between the code and its note. */
 const marginGap = 2;
+/** A further event that is cut to fewer rows than this says too little. */
+const minCutRows = 4;
 
 export class CodeFrames {
   /** Each row's number in the diagram. The start is 0. */
   readonly events: readonly number[];
   /** The row to show first. */
   readonly openingRow: number;
+  private readonly furtherRows: readonly number[];
   private readonly trace: Trace;
   private readonly rows: readonly Row[];
 
@@ -28,14 +31,29 @@ export class CodeFrames {
     this.trace = trace;
     this.rows = buildRows(trace);
     this.events = this.rows.map(({ number = 0 }) => number);
-    this.openingRow = findOpeningRow(trace, this.rows) ?? this.rows.length - 1;
+
+    const [openingRow = this.rows.length - 1, ...furtherRows] = listOpeningRows(trace, this.rows);
+    this.openingRow = openingRow;
+    this.furtherRows = furtherRows;
+  }
+
+  /** The events to read after the opening one, as far as they fit. */
+  drawFurther(width: number, height: number, paint?: Painter): string[] {
+    const lines: string[] = [];
+    for (const row of this.furtherRows) {
+      const room = height - lines.length;
+      const frame = this.draw(row, width, paint, Math.max(minCutRows, room));
+      if (frame.length <= room) lines.push(...frame);
+    }
+    return lines;
   }
 
   /** If the lines don't fit the height, those without a note go first. */
   draw(row: number, width: number, paint?: Painter, height = Infinity): string[] {
     const { steps = [], number } = this.rows[row] ?? {};
     const name = number === undefined ? "At the start" : `In event ${number}`;
-    const title = wrap(`${name}, ${this.summarize(steps)}`, width).map((text) =>
+    const caveat = this.trace.violation && row === this.openingRow ? " The bug may be elsewhere." : "";
+    const title = wrap(`${name}, ${this.summarize(steps)}${caveat}`, width).map((text) =>
       new TextLine(width).write(0, text, "name"),
     );
 
@@ -66,8 +84,7 @@ export class CodeFrames {
     if (!first) return "none of your code ran.";
 
     const subject = others.length > 0 ? "the nodes" : printable(first.node ?? "");
-    const caveat = this.trace.violation ? " The bug may be elsewhere." : "";
-    return `${subject} ran the lines with ▌.${caveat}`;
+    return `${subject} ran the lines with ▌.`;
   }
 }
 

@@ -129,13 +129,13 @@ function describeMessage(message: TracedMessage | undefined, labels: RunLabels):
   return `${labels.message(message).noun} from ${labels.node(message.from)} to ${labels.node(message.to)}`;
 }
 
-/** Sending the same message to several nodes is one clause. */
 /** Consecutive sends of one message. */
 interface Multicast {
   wording: ReturnType<Context["labels"]["payload"]>;
   readonly to: NodeId[];
 }
 
+/** Sending the same message to several nodes is one clause. */
 function describeEffects(effects: readonly TracedEffect[], context: Context): Clause[] {
   const parts: (Clause | Multicast)[] = [];
   for (const effect of effects) {
@@ -160,7 +160,8 @@ function describeMulticast({ wording, to }: Multicast, { labels, subject }: Cont
   const action = wording.verb(to);
   const brief = action ?? `sends ${wording.noun}`;
   const verb = action ?? `${brief} to ${joinWithAnd(to.map((id) => labels.node(id)))}`;
-  return { topic: "send", subject: (action && wording.subject) ?? subject, verb, brief };
+  const ownSubject = action === undefined ? undefined : wording.subject;
+  return { topic: "send", subject: ownSubject ?? subject, verb, brief };
 }
 
 /** Setting a timer or sleeping has no clause, because diagrams don't show it. */

@@ -29,9 +29,13 @@ export function describePath(trace: Trace, steps: readonly number[]): NotedLine[
   const lines = new Map<string, NotedLine>();
   const notesByLocation = new Map<string, Set<string>>();
 
+  // A restart that only assigns parameters recovers nothing, which is worth seeing.
+  const pathOf = (step: number) => trace.steps[step]?.path ?? [];
+  const onlyAssigns = steps.every((step) => omitPlainAssignments(pathOf(step)).length === 0);
+
   for (const step of steps) {
     const visited = new Set<string>();
-    for (const pathLine of trace.steps[step]?.path ?? []) {
+    for (const pathLine of onlyAssigns ? pathOf(step) : omitPlainAssignments(pathOf(step))) {
       const { file, line, text, effects, startsFunction = false, isReturn = false, isCut = false } = pathLine;
       // A step's path has a line twice if other effects came between two of its own.
       const location = visited.has(`${file}:${line}`) ? `${file}:${line} again` : `${file}:${line}`;
@@ -47,6 +51,24 @@ export function describePath(trace: Trace, steps: readonly number[]): NotedLine[
     }
   }
   return [...lines.values()];
+}
+
+/** Leaves out a constructor's lines such as `this.ctx = ctx;`, and its header if nothing else is left of it. */
+export function omitPlainAssignments(path: readonly PathLine[]): PathLine[] {
+  const isConstructor = (header?: PathLine) => header?.ran === false && /^\s*constructor\(/.test(header.text);
+
+  const kept = path.filter(({ file, line, text }) => {
+    const copiesParameter = /^\s*this\.#?(\w+) = (\w+\.)?\1;?$/.test(text);
+    if (!copiesParameter) return true;
+
+    const headersAbove = path.filter((other) => other.startsFunction && other.file === file && other.line < line);
+    return !isConstructor(headersAbove.sort((left, right) => left.line - right.line).at(-1));
+  });
+  return kept.filter((line, index) => {
+    const next = kept[index + 1];
+    const hasBody = next !== undefined && !next.startsFunction && !next.isReturn;
+    return hasBody || !isConstructor(line);
+  });
 }
 
 function describeLine(trace: Trace, step: number, { resumes, outcomes = [], effects = [], isCut }: PathLine): string {

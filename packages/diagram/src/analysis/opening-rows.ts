@@ -1,0 +1,30 @@
+/** Chooses the events whose code a view shows first. That's where to start reading, and no claim about the bug. */
+import type { Trace } from "@workbook/harness";
+import type { Row } from "../layout/rows.ts";
+import { omitPlainAssignments } from "../words/path-notes.ts";
+import { findLastTimers } from "./timers.ts";
+
+const maxOpeningRows = 3;
+
+/**
+ * The events that the report points to, and then the others, each from last to first. After the first, an event counts
+ * only if it ran a line of the learner's code that those before it in the list didn't.
+ */
+export function listOpeningRows(trace: Trace, rows: readonly Row[]): number[] {
+  const { steps, violation } = trace;
+  const candidates = [...steps.keys(), ...findLastTimers(trace).keys(), ...(violation?.citedSteps ?? [])].reverse();
+
+  const shownLines = new Set<string>();
+  const openingRows = new Set<number>();
+  for (const step of candidates) {
+    const path = steps[step]?.path;
+    if (!path) continue;
+
+    const shownCount = shownLines.size;
+    for (const { file, line } of omitPlainAssignments(path)) shownLines.add(`${file}:${line}`);
+    const isWorthShowing = openingRows.size === 0 || shownLines.size > shownCount;
+    if (isWorthShowing) openingRows.add(rows.findIndex((row) => row.steps.includes(step)));
+    if (openingRows.size === maxOpeningRows) break;
+  }
+  return [...openingRows];
+}

@@ -1,0 +1,62 @@
+/** Follows each node's timers through a run. */
+import type { NodeId, Trace } from "@workbook/harness";
+import { crashesIn } from "../layout/run-index.ts";
+import { printable } from "../printable.ts";
+import { isProvided } from "./roles.ts";
+import { findNodesAtFault, isStuck } from "./verdict.ts";
+
+interface TimerHistory {
+  /** For each step, the timers that it sets or cancels. Cancelling one that isn't running changes nothing. */
+  readonly changes: readonly (readonly string[])[];
+  /** For each node that ends without a timer, the step in which its last one fired or was cancelled, or it restarted. */
+  readonly lastTimers: ReadonlyMap<NodeId, readonly [step: number, text: string]>;
+}
+
+export function followTimers({ steps, labels }: Trace): TimerHistory {
+  const runningByNode = new Map<NodeId, Set<string>>();
+  const lastTimers = new Map<NodeId, [number, string]>();
+
+  const changes = steps.map((step, index) => {
+    const { node = "", choice, effects } = step;
+    const running = (choice.kind !== "restart" && runningByNode.get(node)) || new Set<string>();
+    runningByNode.set(node, running);
+    if (choice.kind === "restart") lastTimers.set(node, [index, "sets no timer"]);
+    if (choice.kind === "timer" && running.delete(choice.name)) lastTimers.set(node, [index, "sets no new timer"]);
+
+    const texts: string[] = [];
+    for (const effect of effects) {
+      if (!("name" in effect) || labels?.plumbing?.includes(effect.name)) continue;
+
+      const name = printable(effect.name);
+      if (effect.kind === "setTimer") {
+        running.add(effect.name);
+        texts.push(`sets timer ${name}`);
+      } else if (running.delete(effect.name)) {
+        texts.push(`cancels timer ${name}`);
+        lastTimers.set(node, [index, `cancels its last timer (${name})`]);
+      }
+    }
+
+    // A sleep or a call can wake a node too.
+    const waitsOtherwise = effects.some(({ kind }) => kind === "sleep" || kind === "call");
+    if (running.size > 0 || waitsOtherwise || crashesIn(step)) lastTimers.delete(node);
+    return texts;
+  });
+  return { changes, lastTimers };
+}
+
+/** The steps that leave a stuck node without a timer, each with the words that say so. */
+export function findLastTimers(trace: Trace): ReadonlyMap<number, string> {
+  // A run whose beginning is missing may have timers that we can't see.
+  if (!trace.violation || !isStuck(trace.violation) || trace.omittedEvents) return new Map();
+
+  const stuckNodes = findNodesAtFault(trace);
+  const lastTimers = [...followTimers(trace).lastTimers];
+  // If the verdict names none of the learner's nodes and all is quiet, any that uses timers may be the one that waits.
+  const mayBeAnyNode = stuckNodes.length === 0 && trace.violation.data?.["reason"] === "quiet";
+  const usesTimers = (node: NodeId) =>
+    trace.steps.some((step) => step.node === node && step.effects.some(({ kind }) => kind === "setTimer"));
+  const isWaiting = (node: NodeId) =>
+    !isProvided(trace, node) && (mayBeAnyNode ? usesTimers(node) : stuckNodes.includes(node));
+  return new Map(lastTimers.filter(([node]) => isWaiting(node)).map(([, last]) => last));
+}
