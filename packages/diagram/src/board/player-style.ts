@@ -29,7 +29,7 @@ td.changed{box-shadow:inset 0 0 0 1px var(--edge)}
 [data-longest]{display:grid}
 [data-longest]>span,[data-longest]::after{grid-area:1/1}
 [data-longest]::after{content:attr(data-longest);visibility:hidden}
-.legend{display:flex;flex-wrap:wrap;gap:2px 12px;margin-top:10px;font-size:12px;color:var(--soft)}
+.legend{visibility:var(--spoilers);display:flex;flex-wrap:wrap;gap:2px 12px;margin-top:10px;font-size:12px;color:var(--soft)}
 .legend li{display:flex;align-items:center;gap:4px}
 .legend svg{flex:none;width:16px;height:16px}
 .beside{padding:10px 16px 16px;border-top:1px solid var(--line);overflow-wrap:anywhere}

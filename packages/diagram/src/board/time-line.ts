@@ -24,7 +24,7 @@ export class TimeLine {
     element.onpointerdown = ({ pointerId }) => element.setPointerCapture(pointerId);
     element.onpointermove = ({ pointerId, clientY }) => {
       if (!element.hasPointerCapture(pointerId)) return;
-      const y = clientY - this.board.getBoundingClientRect().top;
+      const y = this.toBoardY(clientY);
       this.moveTo(cheapest([...this.stops.keys()], (rows) => Math.abs(this.stops[rows]! - y)));
     };
   }
@@ -41,8 +41,14 @@ export class TimeLine {
   /** The number of rows up to and including the one that was clicked; 0 for a click on the line or the nodes' names. */
   countRowsTo({ clientY, target }: MouseEvent): number {
     if (this.element.contains(target as Node)) return 0;
-    const y = clientY - this.board.getBoundingClientRect().top;
+    const y = this.toBoardY(clientY);
     return Math.min(this.stops.length - 1, this.stops.filter((top) => top < y).length);
+  }
+
+  /** A page may have scaled the board up. */
+  private toBoardY(clientY: number): number {
+    const { top, width } = this.board.getBoundingClientRect();
+    return ((clientY - top) * this.board.offsetWidth) / width;
   }
 
   private onKeyDown(event: KeyboardEvent): void {

@@ -70,7 +70,7 @@ function inlineRunTexts({ tokens, md }: State, folder: string): void {
     for (const paragraph of paragraphTags) Object.assign(paragraph ?? {}, { hidden: true });
     Object.assign(tokens[index]!, {
       type: "html_block",
-      content: `<details><summary>${name}</summary><pre v-pre>${text}</pre></details>\n`,
+      content: `<details class="run-text"><summary>${name}</summary><pre v-pre>${text}</pre></details>\n`,
       children: null,
       meta: { isRunText: true },
     });

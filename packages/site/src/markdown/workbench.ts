@@ -48,6 +48,6 @@ function linkToWorkbench(state: State): void {
   const commands = state.tokens.find(
     ({ type, content }) => type === "inline" && content.startsWith("**Before this:**"),
   );
-  const link = ' · <strong>Or, with nothing to install:</strong> <a href="#your-task">solve it on this page</a>';
-  commands?.children?.push(createToken(state, "html_inline", link));
+  const link = '<strong>Or, with nothing to install:</strong> <a href="#your-task">solve it on this page</a>';
+  commands?.children?.push(createToken(state, "html_inline", `<span class="how-to-start"> · ${link}</span>`));
 }

@@ -3,6 +3,7 @@
  * into its shadow root, so a copy of a page's HTML, such as the split view's, comes to life by itself.
  */
 import { drawFigure, type Figure, plainCaption } from "@workbook/diagram/internal/figure";
+import { markLaterScenes } from "../lecture/scenes.ts";
 import { prefersReducedMotion } from "../util.ts";
 import { fetchEmbeddedRun } from "../workbench/runs/run-in-picture.ts";
 import { enlarge } from "./enlarge.ts";
@@ -17,6 +18,7 @@ const template = `<style>${style}</style>
   <button class="forward" aria-label="Next scene">→</button>
   <span class="position"></span>
   <span class="spoken" role="status"></span>
+  <button class="enlarge" aria-haspopup="dialog">Enlarge</button>
   <button class="events" aria-haspopup="dialog">Every event</button>
   <slot name="words"></slot>
 </div>`;
@@ -70,10 +72,13 @@ class StoryFigure extends HTMLElement {
     this.find(".play").onclick = () => this.togglePlayback();
     this.find(".back").onclick = () => this.move(-1);
     this.find(".forward").onclick = () => this.move(1);
-    this.find(".events").onclick = () => {
-      this.reveal(undefined);
-      void enlarge(picture);
+    const open = (start?: number | "events") => {
+      // This stops the playback.
+      this.reveal(this.current);
+      void enlarge(picture.src, start);
     };
+    this.find(".enlarge").onclick = () => open(this.current);
+    this.find(".events").onclick = () => open("events");
     this.addEventListener("keydown", (event) => this.handleKey(event));
   }
 
@@ -143,8 +148,7 @@ class StoryFigure extends HTMLElement {
   private update(): void {
     const { current = Infinity, scenes } = this;
     const scene = scenes[current];
-    for (const group of this.find(".drawing").querySelectorAll<SVGElement>("[data-scene]"))
-      group.classList.toggle("later", Number(group.dataset["scene"]) > current);
+    markLaterScenes(this.find(".drawing"), current, scenes.length);
 
     this.find(".now").style.cssText = scene ? `top: ${scene.top}px; height: ${scene.bottom - scene.top}px` : "";
     this.find(".controls").classList.toggle("revealing", scene !== undefined);

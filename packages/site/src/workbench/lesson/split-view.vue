@@ -18,6 +18,7 @@ import layoutStyle from "./lesson-layout.css?inline";
 import { LessonPanes } from "./lesson-panes.ts";
 import { splitLesson } from "./lesson-parts.ts";
 import { toAnchor } from "./lesson-position.ts";
+import printStyle from "./lesson-print.css?inline";
 import LessonTabs from "./lesson-tabs.vue";
 import textStyle from "./lesson-text.css?inline";
 import LessonText from "./lesson-text.vue";
@@ -35,6 +36,7 @@ import {
 } from "./lesson-view.ts";
 import { LoadFailed } from "./lesson-workbench.ts";
 import PaneDivider from "./pane-divider.vue";
+import { printAnswersLast } from "./print-answers.ts";
 import { activateQuestions, updatePlayerThemes, watchAnswers } from "./what-if.ts";
 
 const { exercise } = defineProps<{ exercise: string }>();
@@ -61,7 +63,7 @@ const writeAction = computed(
   }),
 );
 
-for (const css of [layoutStyle, textStyle, runStyle]) addStyle(css);
+for (const css of [layoutStyle, textStyle, runStyle, printStyle]) addStyle(css);
 
 onMounted(async () => {
   // The lesson's own buttons appear only after they have mounted.
@@ -74,6 +76,7 @@ onMounted(async () => {
   activateQuestions(article);
   parts.value = splitLesson(article);
   watchAnswers(article, exercise, listeners.signal);
+  printAnswersLast(article, listeners.signal);
   isSplitView.value = opensInSplitView(anchor.value, parts.value[0]?.anchors[0]);
   applyLayout(isSplitView.value);
   watchHistory(router, () => position.read(), listeners.signal);

@@ -24,7 +24,7 @@ void fetchEmbeddedRun(part.picture!.src).then((run) => {
 <template>
   <div class="step-run" :class="{ loading: shown === undefined }" :data-picture="part.picture!.src">
     <!-- Only an opening's run plays by itself: a step's is there to be studied. -->
-    <RunView v-if="shown" :shown="shown" :share="share" :autoplays="part.kind === 'opening' && verdicts.length === 0 && !prefersReducedMotion()">
+    <RunView v-if="shown" :shown="shown" :share="share" :picture="part.picture!.src" :autoplays="part.kind === 'opening' && verdicts.length === 0 && !prefersReducedMotion()">
       <p>{{ caption }}</p>
       <template #verdict><p v-if="verdicts.length > 0" class="verdict">{{ verdicts[0] }}</p></template>
     </RunView>

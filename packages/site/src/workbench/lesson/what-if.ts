@@ -113,8 +113,10 @@ async function playRun(answer: Element, autoplays: boolean): Promise<void> {
   const run = picture && (await fetchEmbeddedRun(picture.src));
   if (!run || !picture.isConnected) return;
 
-  const host = document.createElement("div");
-  picture.parentElement?.replaceWith(host);
+  const host = Object.assign(document.createElement("div"), { className: "what-if-player" });
+  // Print and the lecture view still need the picture.
+  picture.parentElement!.hidden = true;
+  picture.parentElement!.after(host);
   const player = new RunPlayer(host, run, { isBrief: true });
   players.set(host, player);
   updatePlayerThemes();

@@ -6,6 +6,7 @@ import { type Move, type NarratedRun, RunPlayer } from "@workbook/diagram/board"
 import type { Choice } from "@workbook/harness";
 import { useData } from "vitepress";
 import { inject, onBeforeUnmount, onMounted, ref, watch } from "vue";
+import { enlarge } from "../../theme/enlarge.ts";
 import { eventListener } from "./selected-event.ts";
 
 /** `moves` are the possible moves after the first `rows` rows. Without them, the reader can only watch the run. */
@@ -14,6 +15,8 @@ const props = defineProps<{
   /** The share of its room that the run takes, unless it needs more. */
   share?: number;
   autoplays?: boolean;
+  /** The URL of the lesson's picture that this run is from. It opens in the lecture view, like any other. */
+  picture?: string;
 }>();
 const emit = defineEmits<{ seek: [rows: number]; move: [choice: Choice, rows: number] }>();
 const isPlayingOn = defineModel<boolean>("isPlayingOn", { default: false });
@@ -89,6 +92,8 @@ function playOn(): void {
 
 /** A popover covers the whole window, and Escape closes it. */
 function toggleEnlarged(): void {
+  if (props.picture) return void enlarge(props.picture);
+
   const element = root.value!;
   if (isEnlarged.value) return element.hidePopover();
 
@@ -136,7 +141,7 @@ function onKeyDown(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="root" class="run-view" :class="{ 'offers-moves': shown.moves && !isPlayingOn }" @keydown="onKeyDown" @toggle="onToggle">
+  <div ref="root" class="run-view" :class="{ 'offers-moves': shown.moves && !isPlayingOn, short: shown.run.rows.length <= 16 }" @keydown="onKeyDown" @toggle="onToggle">
     <div class="above">
       <div class="caption"><slot /></div>
       <div class="controls" role="group" aria-label="The board">
