@@ -3,7 +3,6 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { firstOf } from "@workbook/harness/internal";
-import { inWords, isFit } from "@workbook/launcher";
 import { buildSync } from "esbuild";
 import { readWorkspaces, type Workspace } from "../tasks/workspaces.ts";
 import { hasUnitTests } from "../test/suites.ts";
@@ -36,7 +35,6 @@ export const dependencies: Rule = {
 interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
-  readonly engines?: { readonly node?: string };
 }
 
 function readManifest(project: Project, path: string): Manifest {
@@ -89,47 +87,6 @@ export const lockFile: Rule = {
       }),
     ),
 };
-
-const manifest = "package.json";
-const lock = "package-lock.json";
-const readme = "README.md";
-
-export const nodeVersions: Rule = {
-  title: `each package in ${lock} supports every Node version that ${manifest} accepts, and ${readme} lists those versions`,
-  findings(project) {
-    if (!project.has(lock)) return [];
-    const { engines } = readManifest(project, manifest);
-    const range = engines?.node;
-    if (range === undefined) return [{ path: manifest, message: "list the supported Node versions in engines.node" }];
-
-    const findings = findIncompatiblePackages(project, range);
-    const phrase = `Node.js ${inWords(range)}`;
-    if (!project.text(readme).includes(phrase)) findings.push({ path: readme, message: `write "${phrase}" there` });
-    return findings;
-  },
-};
-
-function findIncompatiblePackages(project: Project, range: string): Finding[] {
-  const { packages } = JSON.parse(project.text(lock)) as { readonly packages: Record<string, Manifest> };
-  const packageRanges = Object.entries(packages).flatMap(([path, { engines }]) =>
-    engines?.node ? [{ path, packageRange: engines.node }] : [],
-  );
-  const allRanges = [range, ...packageRanges.map(({ packageRange }) => packageRange)];
-  const versions = boundaryVersions(allRanges).filter((version) => isFit(range, version));
-
-  return packageRanges.flatMap(({ path, packageRange }) => {
-    const unsupportedVersion = versions.find((version) => !isFit(packageRange, version));
-    const message = `${manifest} accepts Node ${unsupportedVersion}, but ${path || lock} requires ${packageRange}; correct engines.node`;
-    return unsupportedVersion === undefined ? [] : [{ path: manifest, message }];
-  });
-}
-
-/** The boundary versions to test: the start of each range, and each major version, where a range may end. */
-function boundaryVersions(ranges: readonly string[]): string[] {
-  const lowerBounds = ranges.flatMap((range) => range.match(/\d+(\.\d+)*/g) ?? []);
-  const last = Math.max(...lowerBounds.map((version) => Number.parseInt(version, 10)));
-  return [...new Set([...lowerBounds, ...Array.from({ length: last + 2 }, (_, major) => `${major}`)])];
-}
 
 export const workspaceTasks: Rule = {
   title: "each workspace has its tasks, and each exercise has a solution",
@@ -185,11 +142,4 @@ export const builtPageScript: Rule = {
       : [{ path: pageScript, message: "run npm run check -- --write to regenerate it" }],
 };
 
-export const packageRules: readonly Rule[] = [
-  dependencies,
-  installedCourse,
-  lockFile,
-  nodeVersions,
-  workspaceTasks,
-  builtPageScript,
-];
+export const packageRules: readonly Rule[] = [dependencies, installedCourse, lockFile, workspaceTasks, builtPageScript];

@@ -2,18 +2,6 @@
 import { lineAt } from "../lessons/marker.ts";
 import type { Rule } from "./rule.ts";
 
-/** Biome checks only the names of files. Dots are allowed, as in `.vitepress`. */
-export const folderNames: Rule = {
-  title: "source folders are named in kebab case",
-  isStyle: true,
-  findings: (project) =>
-    project.matching(/\.(ts|mts|vue|css)$/).flatMap((path) => {
-      const folders = path.split("/").slice(0, -1);
-      const badName = folders.find((name) => !/^\.?[a-z0-9]+([-.][a-z0-9]+)*$/.test(name));
-      return badName === undefined ? [] : [{ path, message: `"${badName}" is not in kebab case; rename it` }];
-    }),
-};
-
 /** Unit tests are exempt: their titles say what they are. */
 export const firstComment: Rule = {
   title: "a source file starts with a comment that says what it is",
@@ -23,27 +11,6 @@ export const firstComment: Rule = {
       .matching(/^(?!packages\/.*\.test\.ts$).*\.m?ts$/)
       .filter((path) => !/^(#![^\n]*\n)?\s*\/\*\*[\s*]*[^\s*/]/.test(project.text(path)))
       .map((path) => ({ path, line: 1, message: "start it with /** what it is */" })),
-};
-
-const maxColumns = 120;
-
-/**
- * Biome doesn't wrap comments. Starters are exempt, because even rewrapping one would notify learners of a change.
- * Reference solutions are exempt because they share those comments, and directives because they must stay on one line.
- */
-export const commentWidth: Rule = {
-  title: `a comment fits ${maxColumns} columns`,
-  isStyle: true,
-  findings: (project) =>
-    project
-      .matching(/\.([cm]?[jt]s|vue|css)$/)
-      .filter((path) => !/^(exercises|solutions)\/[^/]+\/(starter|src)/.test(path))
-      .flatMap((path) =>
-        project.lines(path).flatMap((text, index) => {
-          const isComment = /^\s*(\/\/|\/?\*)/.test(text) && !text.includes("biome-ignore");
-          return isComment && [...text].length > maxColumns ? { path, line: index + 1, message: "wrap it" } : [];
-        }),
-      ),
 };
 
 /**
@@ -86,4 +53,4 @@ export const groupedExports: Rule = {
     }),
 };
 
-export const sourceRules: readonly Rule[] = [folderNames, firstComment, commentWidth, typeOnlyImports, groupedExports];
+export const sourceRules: readonly Rule[] = [firstComment, typeOnlyImports, groupedExports];

@@ -10,13 +10,7 @@ import {
   mistakesHaveQuestions,
   requiredParts,
 } from "../../src/check/exercise-rules.ts";
-import {
-  dependencies,
-  installedCourse,
-  lockFile,
-  nodeVersions,
-  workspaceTasks,
-} from "../../src/check/package-rules.ts";
+import { dependencies, installedCourse, lockFile, workspaceTasks } from "../../src/check/package-rules.ts";
 import { checkRule, Project, type Rule } from "../../src/check/rule.ts";
 import { citations, noForeignReferences } from "../../src/check/text-rules.ts";
 import { passed, toy } from "../support/toy-lesson.ts";
@@ -213,21 +207,6 @@ describe("an exercise", () => {
   });
 });
 
-/** The findings for a project that accepts a range of versions, with two packages that accept ranges of their own. */
-function foundForNode(range: string, [one, other]: readonly [string, string], readme = "") {
-  const packages = {
-    "": { engines: { node: range } },
-    one: { engines: { node: one } },
-    other: { engines: { node: other } },
-  };
-  const files = {
-    "package.json": JSON.stringify({ engines: { node: range } }),
-    "package-lock.json": JSON.stringify({ packages }),
-    "README.md": `You need Node.js ${readme}.`,
-  };
-  return found(nodeVersions, files);
-}
-
 describe("the project", () => {
   it("pins each dependency, and says what it is for", () => {
     const page = { "docs/DEPENDENCIES.md": "| package | for |\n| --- | --- |\n| zod, diff | x |\n" };
@@ -248,19 +227,6 @@ describe("the project", () => {
       'package.json: packages/a/package.json needs x 1.0.1: add it to "dependencies" here',
     ]);
     expect(missing({}, { y: "2.0.0" })).toHaveLength(1);
-  });
-
-  it("accepts no version of Node that a package refuses", () => {
-    const words = "20 (from 20.19), or 24 and newer";
-    expect(foundForNode("^20.19.0 || >=24.0.0", ["^20.17.0 || >=22.9", ">= 10.x"], words)).toEqual([]);
-    const refused = (version: string) => [expect.stringContaining(`accepts Node ${version}, but one requires`)];
-    expect(foundForNode(">=20.19", ["^20.0.0 || ^22.0.0 || >=24.0.0", "*"], "20.19 and newer")).toEqual(refused("21"));
-    expect(foundForNode("^20.19.0 || >=24.0.0", ["20 || >=24.3", ">=18"], words)).toEqual(refused("24.0.0"));
-  });
-
-  it("names the versions in the README", () => {
-    const advice = 'README.md: write "Node.js 22 (from 22.13), or 24 and newer" there';
-    expect(foundForNode("^22.13.0 || >=24.0.0", [">=18", ">=20"], "22 or newer")).toEqual([advice]);
   });
 
   it("names no registry in its lock file", () => {

@@ -9,13 +9,7 @@ import { findRoot } from "@workbook/grading";
 import { folderWith } from "@workbook/test-kit";
 import { describe, expect, it } from "vitest";
 import { Project, type Rule } from "../../src/check/rule.ts";
-import {
-  commentWidth,
-  firstComment,
-  folderNames,
-  groupedExports,
-  typeOnlyImports,
-} from "../../src/check/source-rules.ts";
+import { firstComment, groupedExports, typeOnlyImports } from "../../src/check/source-rules.ts";
 import { read } from "../support/folder.ts";
 
 /** The findings of a rule in files: `path:line message`. */
@@ -25,16 +19,6 @@ function found(rule: Rule, files: Record<string, string>): string[] {
 }
 
 describe("a source file", () => {
-  it("is in folders whose names are in kebab case", () => {
-    expect(found(folderNames, { "a/.b/two-words/c.test.ts": "", "A/README.md": "" })).toEqual([]);
-    expect(found(folderNames, { "B/c.ts": "" })).toEqual(['B/c.ts: "B" is not in kebab case; rename it']);
-  });
-
-  it("has no comment beyond 120 columns, unless it's a starter", () => {
-    const text = `// ${"x".repeat(117)}\n// ${"x".repeat(118)}`;
-    expect(found(commentWidth, { "a.ts": text, "exercises/01-a/starter/a.ts": text })).toEqual(["a.ts:2 wrap it"]);
-  });
-
   it("starts with a comment that says what it is, unless it's a unit test", () => {
     const fine = "/** What it is. */\n";
     const files = { "a.ts": fine, "b.ts": `#!/usr/bin/env node\n${fine}`, "packages/x/test/y.test.ts": "1;" };
