@@ -3,7 +3,8 @@ import { type Choice, none } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { boardOf, games, Position, recording, solve, tableExecutor, waitingForEver } from "../src/index.ts";
 import { labelOfChoice } from "../src/view.ts";
-import { board, game, hasty } from "./support/hasty.ts";
+import { board, game } from "./support/hasty.ts";
+import { hasty } from "./support/hasty-cluster.ts";
 
 const started: Choice[] = ["coordinator", "p1", "p2"].map((node) => ({ kind: "start", node }));
 

@@ -53,8 +53,6 @@ export {
   /** @deprecated Internal to the workbook. @hidden */
   FaultBudgets,
   /** @deprecated Internal to the workbook. @hidden */
-  type FaultLocation as Place,
-  /** @deprecated Internal to the workbook. @hidden */
   faultKinds,
   /** @deprecated Internal to the workbook. @hidden */
   givesTurn,
@@ -113,6 +111,10 @@ export {
   /** @deprecated Internal to the workbook. @hidden */
   type TurnChoice,
 } from "./internal.ts";
+export type {
+  /** @deprecated Internal to the workbook. @hidden */
+  FaultLocation as Place,
+} from "./model/fault-budgets.ts";
 export type {
   /** @deprecated Use `StepOutcome`. @hidden */
   StepOutcome as Outcome,

@@ -31,7 +31,7 @@ export {
 } from "./model/choices.ts";
 export { ClusterModel, type ModelFollower, type ModelOptions } from "./model/cluster-model.ts";
 export { type PathEntry, resultsEqual, stateKeyOf } from "./model/executor.ts";
-export { FaultBudgets, type FaultLocation, leastFaults } from "./model/fault-budgets.ts";
+export { FaultBudgets, leastFaults } from "./model/fault-budgets.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./model/in-flight.ts";
 export { addLateChoices, hasLateMessages, listLateCandidates, listLateSets } from "./model/late-messages.ts";
 export {

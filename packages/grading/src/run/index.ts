@@ -18,7 +18,7 @@ export {
 export { type GradeRun, inReportOrder, type OnRecord, reportOf } from "./grade-run.ts";
 export { hiddenFiles, ownTests } from "./requirement-files.ts";
 export { runRequirements } from "./run-requirements.ts";
-export { finishSelfTest, runSelfTest, type SelfTestSettings } from "./self-test.ts";
+export { runSelfTest, type SelfTestSettings } from "./self-test.ts";
 export type { CheckResult } from "./self-test-checks.ts";
 
 // Earlier names, which keep working.
@@ -28,8 +28,12 @@ export {
   summarizeTests as testsSentence,
 } from "@workbook/grading-core";
 export {
-  /** @deprecated Use `finishSelfTest`. @hidden */
+  /** @deprecated Use `runSelfTest` at full depth. @hidden */
+  finishSelfTest,
+  /** @deprecated Use `runSelfTest` at full depth. @hidden */
   finishSelfTest as proveRest,
+} from "../compat/finish-self-test.ts";
+export {
   /** @deprecated Use `runSelfTest`. @hidden */
   runSelfTest as prove,
   /** @deprecated Use `SelfTestSettings`. @hidden */

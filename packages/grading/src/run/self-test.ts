@@ -22,7 +22,6 @@ import {
   type GradedTarget,
   type GradeSettings,
   locateRequirement,
-  parseTarget,
   type RequirementRecord,
 } from "@workbook/grading-core";
 import { readExercise } from "../exercise.ts";
@@ -40,7 +39,7 @@ export type SelfTestSettings = Omit<GradeSettings, "targets">;
  * Runs the self-test of some exercises.
  *
  * @param depth `quick` only smoke-runs the variants, simulates the reference with fewer seeds, and doesn't shrink
- * failing runs; {@link finishSelfTest} does the remainder
+ * failing runs
  */
 export async function runSelfTest(
   settings: SelfTestSettings,
@@ -75,66 +74,16 @@ async function testTargets(
   return [...results, ...errors.map(toRunFailure)];
 }
 
-/**
- * Completes a quick self-test.
- *
- * @param quickRecords the records of the quick self-test
- * @returns a result for each target that it left unfinished
- */
-export async function finishSelfTest(
-  settings: SelfTestSettings,
-  quickRecords: readonly RequirementRecord[],
-  onRecord?: OnRecord,
-): Promise<CheckResult[]> {
-  const partialRecords = quickRecords.filter(({ partial, sampled }) => partial || sampled);
-  const exercises = [...new Set(partialRecords.map(({ exercise }) => exercise))];
-  if (partialRecords.length === 0) return [];
-
-  const targets = Object.fromEntries(
-    exercises.map((id) => [id, listRemainingTargets(settings.root, filterByExercise(partialRecords, id))]),
-  );
-  const { records, errors } = await runCourseRequirements({ ...settings, targets }, onRecord);
-
-  const results = exercises.flatMap((id) => {
-    const targets = new Set(filterByExercise(partialRecords, id).map(({ target }) => target));
-    // Only the sampled requirements of the reference are graded again.
-    const reusedRecords = filterByExercise(quickRecords, id).filter(
-      ({ target, sampled }) => target === reference && !sampled,
-    );
-    return checkTargets(settings.root, id, [...reusedRecords, ...filterByExercise(records, id)], targets);
-  });
-  return [...results, ...errors.map(toRunFailure)];
-}
-
-/** The name of the reference in records. */
-const reference = "solution";
-
-function filterByExercise(records: readonly RequirementRecord[], id: string): RequirementRecord[] {
+export function filterByExercise(records: readonly RequirementRecord[], id: string): RequirementRecord[] {
   return records.filter(({ exercise }) => exercise === id);
 }
 
-function toRunFailure(detail: string): CheckResult {
+export function toRunFailure(detail: string): CheckResult {
   return { name: "requirements run", ok: false, detail };
 }
 
-/**
- * The targets to grade again: the reference on its sampled requirements, a mutant on the requirement that it must fail,
- * and any other target on all requirements.
- */
-function listRemainingTargets(root: string, partialRecords: readonly RequirementRecord[]): GradedTarget[] {
-  const mutants = readMutants(root, partialRecords[0]!.exercise).map(toMutantTarget);
-  const referenceRecords = partialRecords.filter(({ target }) => target === reference);
-  const otherLabels = new Set(partialRecords.flatMap(({ target }) => (target === reference ? [] : [target])));
-  const findTarget = (label: string) =>
-    mutants.find(({ target }) => describeTarget(target) === label) ?? { target: parseTarget(label) };
-  return [
-    ...referenceRecords.map(({ id }) => ({ target: { kind: "solution" } as const, requirement: id })),
-    ...[...otherLabels].map(findTarget),
-  ];
-}
-
 /** A mutant runs only the search that must catch it. */
-function toMutantTarget({ name, fails, setting }: Declared<Mutant>): GradedTarget {
+export function toMutantTarget({ name, fails, setting }: Declared<Mutant>): GradedTarget {
   return { target: { kind: "mutant", name }, requirement: fails, setting };
 }
 

@@ -1,53 +1,14 @@
-/** A cluster with a mistake: the coordinator commits at the first vote. */
-import { always, type Context, decisions, defineCluster, none, sometimes } from "@workbook/harness";
+/** A buggy cluster, with the options under which a search and a simulation find its bug. */
+import { agreement } from "@workbook/adversary/internal/test/support/hasty-cluster";
+import { decisions, none, sometimes } from "@workbook/harness";
 import { calm, exponential } from "@workbook/simulator";
 
-class Coordinator {
-  readonly ctx: Context;
-
-  constructor(ctx: Context) {
-    this.ctx = ctx;
-  }
-
-  onStart() {
-    for (const to of ["p1", "p2"]) this.ctx.send(to, { type: "prepare" });
-  }
-
-  onVote() {
-    this.ctx.decide("commit");
-  }
-}
-
-class Participant {
-  readonly ctx: Context;
-  readonly vote: "yes" | "no";
-
-  constructor(ctx: Context, vote: "yes" | "no") {
-    this.ctx = ctx;
-    this.vote = vote;
-  }
-
-  onPrepare(from: string) {
-    if (this.vote === "no") this.ctx.decide("abort");
-    this.ctx.send(from, { type: "vote" });
-  }
-}
-
-export const hasty = defineCluster("hasty", () => ({
-  nodes: {
-    coordinator: (ctx) => new Coordinator(ctx),
-    p1: (ctx) => new Participant(ctx, "yes"),
-    p2: (ctx) => new Participant(ctx, "no"),
-  },
-  inFlightCap: 10,
-}))({});
+export { hasty } from "@workbook/adversary/internal/test/support/hasty-cluster";
 
 export const hastyOptions = {
   network: "multiset",
   faults: { ...none, drops: 1 },
-  always: [
-    always("agreement", (view) => new Set(decisions(view).map(({ decision }) => decision)).size > 1 && "they disagree"),
-  ],
+  always: [agreement],
   sometimes: [sometimes("somebody decides", (view) => decisions(view).length > 0)],
 } as const;
 
