@@ -38,6 +38,8 @@ export interface Launch {
   readonly uid?: number | undefined;
   readonly gid?: number | undefined;
   /** The seccomp filter, which bubblewrap reads from descriptor 5. */
+  readonly seccompFilter?: Uint8Array | undefined;
+  /** @deprecated Use `seccompFilter`. @hidden */
   readonly fifth?: Uint8Array | undefined;
 }
 
@@ -116,7 +118,7 @@ function bubblewrapLaunch(extraArgs: readonly string[] = [], flags = childFlags(
     ...withRlimits("bwrap", [...sandboxArgs, "--", ...withThreadLimit(prlimit, ["/node", ...flags])]),
     env: { PATH: process.env["PATH"] },
     ...dedicatedUser(),
-    fifth: seccompFilter(),
+    seccompFilter: seccompFilter(),
   };
 }
 
@@ -130,7 +132,7 @@ export function launchProgram(file: string, mounts: readonly string[]): Launch {
   const flags = [...childFlags().slice(0, -2), "--allow-fs-read=*", file];
   const { uid: _uid, gid: _gid, ...launch } = bubblewrapLaunch([...mounts, "--setenv", "NODE_CHANNEL_FD", "3"], flags);
   // One such process grades many requirements, so its caller limits the time.
-  return { ...launch, args: launch.args.filter((arg) => !arg.startsWith("--cpu=")) };
+  return { ...launch, args: launch.args.filter((arg) => !arg.startsWith("--cpu=")), fifth: launch.seccompFilter };
 }
 
 let nodeLibraries: readonly string[] | undefined;

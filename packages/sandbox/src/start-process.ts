@@ -17,7 +17,7 @@ interface SpawnedProcess {
 }
 
 /** Spawns a process. Errors on its pipes are ignored, because its exit status says more. */
-export function spawnSandboxed({ command, args, env, cwd, uid, gid, fifth: seccompFilter }: Launch): SpawnedProcess {
+export function spawnSandboxed({ command, args, env, cwd, uid, gid, seccompFilter }: Launch): SpawnedProcess {
   const process = spawn(command, args, {
     stdio: ["pipe", "ignore", "pipe", "pipe", "pipe", seccompFilter ? "pipe" : "ignore"],
     env,
@@ -53,7 +53,7 @@ export function findCause(stderr: string): string {
  */
 export function addAppArmorHint(message: string, restricted = restrictsNamespaces()): string {
   if (!restricted || !namespaceErrors.test(message)) return message;
-  return `AppArmor doesn't let bubblewrap create namespaces; allow them as docs/instructors.md says under "Bubblewrap on Ubuntu" (${message})`;
+  return `AppArmor doesn't let bubblewrap create namespaces; allow them as docs/instructors/reference.md says under "Bubblewrap on Ubuntu" (${message})`;
 }
 
 function restrictsNamespaces(): boolean {

@@ -18,7 +18,7 @@ export async function requireSandbox(): Promise<void> {
   const { available, missing } = (await probes).find(({ level }) => level === "A")!;
   if (available) return;
   throw new Error(
-    `other people's tests run only in bubblewrap, which doesn't work here: ${missing}. See docs/instructors.md`,
+    `other people's tests run only in bubblewrap, which doesn't work here: ${missing}. See docs/instructors/reference.md#how-submissions-are-isolated`,
   );
 }
 
@@ -42,10 +42,10 @@ export function startConfinedWorker(root: string, packages: string, tests: reado
     ...hiddenFolders.flatMap((folder) => ["--remount-ro", folder]),
   ];
 
-  const { command, args, env, fifth } = launchProgram(join(packages, "worker-main.mjs"), mounts);
+  const { command, args, env, seccompFilter } = launchProgram(join(packages, "worker-main.mjs"), mounts);
   const child = spawn(command, args, { env, stdio: ["ignore", "ignore", "ignore", "ipc", "ignore", "pipe"] });
   // If the process dies before reading its seccomp filter, its exit reports that.
-  (child.stdio.at(5) as Writable).on("error", () => {}).end(fifth);
+  (child.stdio.at(5) as Writable).on("error", () => {}).end(seccompFilter);
   return new WorkerProcess(packages, child);
 }
 
