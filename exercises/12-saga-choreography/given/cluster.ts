@@ -34,11 +34,21 @@ export const shop = defineCluster(
         payment: subscribed(Payment),
         shipping: subscribed(Shipping),
       },
-      // After a restart, the bus redelivers the events of all orders in one burst.
-      inFlightCap: fates.length > 2 ? 40 * fates.length : 24,
+      inFlightCap: maxMessagesInFlight(orders.length),
     };
   },
 );
+
+/**
+ * A run with more messages in flight fails. A busy shop needs room for each order, because after a restart the bus
+ * redelivers the events of all orders in one burst.
+ */
+function maxMessagesInFlight(orderCount: number): number {
+  const smallShopLimit = 24;
+  const limitPerOrder = 40;
+  const isBusy = orderCount > 2;
+  return isBusy ? limitPerOrder * orderCount : smallShopLimit;
+}
 
 type OddShop = Timing & { fates: readonly Fate[]; cancels: Cancels; names: readonly string[] };
 

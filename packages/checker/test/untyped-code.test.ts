@@ -1,4 +1,8 @@
-/** @module-tag thorough */
+/**
+ * Vitest doesn't check types, so the checker has to report a misused context or a misspelled handler at run time.
+ *
+ * @module-tag thorough
+ */
 import { always, defineCluster, eventually, explore, type Property, simulate } from "@workbook/checker";
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
@@ -6,6 +10,7 @@ import { headlineOf } from "./headline.ts";
 
 const properties = [always("anything", () => true)];
 
+/** The client calls this method of its context, and swallows any error, which must not hide the misuse. */
 const calling = defineCluster("calling", ([method, ...args]: [string, ...unknown[]]) => ({
   nodes: {
     client: (ctx) => ({
@@ -22,6 +27,7 @@ const calling = defineCluster("calling", ([method, ...args]: [string, ...unknown
 }));
 const ping = ["server", { type: "ping" }];
 
+/** The node has an empty method of this name. `type` only makes a message type appear in the parameters. */
 const named = defineCluster("named", ({ name }: { name: string; type?: string }) => ({
   nodes: { node: (ctx) => ({ onStart: () => ctx.emit(ctx.restarted), [name]() {} }) },
 }));

@@ -1,5 +1,6 @@
 /**
- * Who is listed depends on codes, and reasons that a released version stored as sentences keep their meaning.
+ * A class lists the students who need the instructor's attention, until the instructor accepts the reason. Reasons are
+ * compared by code, so rewording one must not list a student again, even if an earlier version stored only its text.
  *
  * @module-tag course
  */
@@ -18,8 +19,8 @@ function listReasons(collected: object, note: Partial<Note> = {}) {
   Object.assign(collection.submissions[0], collected);
   writeFileSync(folder.collected, JSON.stringify(collection));
   updateNotes(folder, [{ student, task, ...note }]);
-  return lookAt(readClass(folder.dir)).flatMap((one) =>
-    "student" in one && one.student === student ? one.reason : [],
+  return lookAt(readClass(folder.dir)).flatMap((entry) =>
+    "student" in entry && entry.student === student ? entry.reason : [],
   );
 }
 

@@ -98,7 +98,7 @@ async function runInFolder(
     supervisor.recordResponse();
     await killAtRandom(servers, options, supervisor);
     for (const host of hosts) host.deliver("cluster", { type: "quiet" });
-    await supervisor.until(() => false);
+    await supervisor.until(() => supervisor.isOver);
     return Object.fromEntries(servers.map(({ id, restarts }) => [id, restarts]));
   } finally {
     for (const host of hosts) host.stop();

@@ -92,6 +92,11 @@ export abstract class RunSupervisor {
     }
   }
 
+  /** Waits until the time has passed or the run is over. */
+  sleep(ms: number): Promise<void> {
+    return this.until(() => this.isOver, ms);
+  }
+
   /** Waits until the promise resolves or the run is over. */
   async untilDone(promise: Promise<unknown>): Promise<void> {
     let isDone = false;

@@ -73,13 +73,13 @@ export async function gradeInProcesses(
     onSlow: reportOncePerTarget(listener),
   };
 
-  const { records, cachedIds } = await runQueue(grade, workerCount, listener);
+  const records = await runQueue(grade, workerCount, listener);
   if (!signal.aborted) saveTimes(root, records);
   if (isRepeated && !signal.aborted) await prepare();
 
   const loadErrors = (await building).flatMap(({ loadError }) => loadError ?? []);
   const errors = [...loadErrors, ...grade.loadErrors, ...grade.errors].map((error) => relativizePaths(error, root));
-  return { records: inReportOrder(records), errors, remembered: cachedIds };
+  return { records: inReportOrder(records), errors, remembered: cache?.recalledIds ?? [] };
 }
 
 function reportOncePerTarget({ onSlow }: Listener): Listener["onSlow"] {
@@ -118,14 +118,8 @@ const workerLost = "lost";
 type Result = RequirementRecord | typeof workerLost;
 
 /** Distributes the test cases among workers, and returns the records in file order. */
-async function runQueue(
-  grade: GradeState,
-  processes: number,
-  listener: Listener,
-): Promise<{ records: RequirementRecord[]; cachedIds: string[] }> {
-  const results: Result[] = [];
-  const cachedIds: string[] = [];
-  const queue = createQueue(grade, listener, results, cachedIds);
+async function runQueue(grade: GradeState, processes: number, listener: Listener): Promise<RequirementRecord[]> {
+  const { queue, results } = createQueue(grade, listener);
 
   const runWorker = async (isFirst: boolean) => {
     if (grade.signal.aborted) return;
@@ -141,17 +135,13 @@ async function runQueue(
   };
 
   await Promise.all(Array.from({ length: processes }, (_, index) => runWorker(index === 0)));
-  return { records: results.filter((result) => result !== undefined && result !== workerLost), cachedIds };
+  return results.filter((result) => result !== undefined && result !== workerLost);
 }
 
-/** A queue that fills `results` and `cachedIds`, and reports the records in its order. */
-function createQueue(
-  grade: GradeState,
-  { onRecord, onFailure, preview }: Listener,
-  results: Result[],
-  cachedIds: string[],
-): TestCaseQueue<Result> {
+/** Creates a queue that reports the records in its order. `results` fills up, by test case, as the queue runs. */
+function createQueue(grade: GradeState, { onRecord, onFailure, preview }: Listener) {
   const { root } = grade.settings;
+  const results: Result[] = [];
   let reportedCount = 0;
   let finder: FailureFinder | undefined;
   // The queue calls back only after a worker has loaded the requirements.
@@ -171,11 +161,7 @@ function createQueue(
   const queue = new TestCaseQueue<Result>({
     times: readTimes(root),
     rank: onFailure && rank,
-    recall(index, name) {
-      const record = grade.cache?.lookup(index, name);
-      if (record) cachedIds.push(record.id);
-      return record;
-    },
+    recall: (index, name) => grade.cache?.recall(index, name),
     onResult(result, index) {
       results[index] = result;
       openFinder()?.receive(index, result === workerLost ? undefined : result);
@@ -192,7 +178,7 @@ function createQueue(
       if (isPreviewed && !grade.signal.aborted) preview?.onFailure(result);
     },
   });
-  return queue;
+  return { queue, results };
 }
 
 /** A worker for the duration of one grade. If it dies during a test case, a new process takes the next one. */

@@ -27,6 +27,8 @@ const entries = new Map<string, readonly CacheEntry[]>();
 
 /** One grade's view of the cache, which lasts as long as watch mode runs. */
 export class RecordCache {
+  /** The requirements for which `recall` has found a record. */
+  readonly recalledIds: string[] = [];
   private readonly bundles: readonly TargetBundle[];
   /** Part of every key, because a change to the settings or the tests invalidates all records. */
   private readonly gradeKey: string;
@@ -42,9 +44,10 @@ export class RecordCache {
    * @param index the test case's position in the grade
    * @param name the test case's name, which starts with its exercise
    */
-  lookup(index: number, name: string): RequirementRecord | undefined {
+  recall(index: number, name: string): RequirementRecord | undefined {
     const bundle = this.bundleFor(name);
     const record = bundle && entries.get(this.keyOf(index))?.find((entry) => isValidFor(entry, bundle))?.record;
+    if (record) this.recalledIds.push(record.id);
 
     // Slips are about all of the code, including what didn't run.
     const mayHaveOtherSlips = record?.status === "passed" && (record.slips || bundle?.slips);

@@ -16,6 +16,7 @@ import { MaelstromClient, Network, NodeChild } from "./network.ts";
 
 const partitionMs = 1_000;
 const keysPerRead = 8;
+const readRetryMs = 100;
 /**
  * The maximum number of consecutive attempts at a final read. A read that aborts more often than this is assumed never
  * to commit.
@@ -64,7 +65,7 @@ class Driver extends RunSupervisor {
   private readonly nodes: NodeChild[];
   private readonly callers: MaelstromClient[];
   private readonly history = new ListHistory();
-  private readonly load: ListWorkload;
+  private readonly workload: ListWorkload;
   private completedCount = 0;
   private partitions = 0;
   private loadDeadline = Number.POSITIVE_INFINITY;
@@ -75,7 +76,7 @@ class Driver extends RunSupervisor {
     let drawCount = 0;
     this.random = () => fraction(String(options.seed), drawCount++);
     this.network = new Network({ random: this.random, maxDelayMs: 5, loss: 0.01 });
-    this.load = new ListWorkload(this.random);
+    this.workload = new ListWorkload(this.random);
     const nodeIds = Array.from({ length: options.nodes }, (_, index) => `n${index + 1}`);
     const { target } = options;
     const onFault = (message: string) => this.reportFault(message);
@@ -124,7 +125,7 @@ class Driver extends RunSupervisor {
   private async runClient(caller: MaelstromClient): Promise<void> {
     const { load } = this.settings;
     const hasEnough = (count: number) => ("each" in load ? count >= load.each : performance.now() >= this.loadDeadline);
-    for (let count = 0; !this.isOver && !hasEnough(count); count++) await this.transact(caller, this.load.next());
+    for (let count = 0; !this.isOver && !hasEnough(count); count++) await this.transact(caller, this.workload.next());
   }
 
   private async transact(caller: MaelstromClient, txn: MicroOperation[]): Promise<Transaction["outcome"]> {
@@ -175,20 +176,22 @@ class Driver extends RunSupervisor {
     const size = 1 + Math.floor(this.random() * Math.max(1, ids.length - 1));
     this.network.partition([...ids, ...ids].slice(first, first + size));
     this.partitions++;
-    await this.until(() => false, partitionMs);
+    await this.sleep(partitionMs);
     this.network.heal();
   }
 
   /** Reads every key without faults. A committed value that is not found now is lost. */
   private async readAllKeys(): Promise<void> {
     const reader = this.callers[0]!;
-    const keys = [...this.load.allKeys];
+    const keys = [...this.workload.allKeys];
     for (let tries = 0; keys.length > 0 && tries < maxReadAttempts && !this.isOver; tries++) {
       const reads = keys.slice(0, keysPerRead).map((key): MicroOperation => ["r", key, null]);
-      if ((await this.transact(reader, reads)) !== "committed") await this.until(() => false, 100);
-      else {
+      const outcome = await this.transact(reader, reads);
+      if (outcome === "committed") {
         keys.splice(0, keysPerRead);
         tries = 0;
+      } else {
+        await this.sleep(readRetryMs);
       }
     }
     this.isDone = keys.length === 0;

@@ -12,14 +12,15 @@ import { canUseTurbo, type RootTask } from "./can-use-turbo.ts";
 const root = resolve(fileURLToPath(new URL("../../../..", import.meta.url)));
 const [task, ...args] = process.argv.slice(2) as [RootTask, ...string[]];
 
-const tools: Record<RootTask, readonly [script: string, ...args: string[]]> = {
+/** What each task runs when it bypasses turbo. */
+const directCommands: Record<RootTask, readonly [script: string, ...args: string[]]> = {
   build: [runSource, join(root, "packages/site/src/build.ts")],
   lint: [join(root, "node_modules/@biomejs/biome/bin/biome"), "check", "."],
   typecheck: [runSource, join(root, "packages/tools/src/check/main.ts"), "--types"],
 };
 
 if (canUseTurbo(root, task, args, process.env)) await runTurbo();
-else await runScript(...tools[task], ...args);
+else await runScript(...directCommands[task], ...args);
 
 async function runTurbo(): Promise<void> {
   if (task === "typecheck") await syncStarters();
@@ -30,6 +31,7 @@ async function runTurbo(): Promise<void> {
   await runScript(join(root, "node_modules/turbo/bin/turbo"), "run", task, ...options);
 }
 
+/** Creates each exercise's `src/`, which its tests import. `course` loads only now, so `lint` doesn't depend on it. */
 async function syncStarters(): Promise<void> {
   const { readyCourse } = await loadSource(pathToFileURL(join(root, "packages/course/src/ready-course.ts")));
   (readyCourse as (root: string) => void)(root);

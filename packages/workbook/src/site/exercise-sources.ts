@@ -9,9 +9,16 @@ import { listCourseFiles } from "@workbook/course/internal/update/files";
 import { readExercise, versionOf } from "@workbook/grading/course";
 import { isCourseFile } from "@workbook/grading/report-text";
 
+/** The files of an exercise that the course reads by name. */
 const namedFiles = new Set([
-  ...["README.md", "exercise.json", "hints.json", "black-boxes.json", "package.json", "tsconfig.json"],
-  ...["given/labels.json", "given/tables.json"],
+  "README.md",
+  "exercise.json",
+  "hints.json",
+  "black-boxes.json",
+  "package.json",
+  "tsconfig.json",
+  "given/labels.json",
+  "given/tables.json",
 ]);
 const sourceFolders = new Set(["given", "grading", "pictures", "starter", "test"]);
 
