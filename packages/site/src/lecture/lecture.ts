@@ -43,7 +43,8 @@ export async function openLecture(src: string, start: number | "events"): Promis
 /** The pictures and questions in the page's order. A picture that the page repeats counts once. */
 function listSources(article: Element): Element[] {
   const all = [...article.querySelectorAll(".picture > img, td > img, .what-if")];
-  return [...new Map(all.map((source) => [source.getAttribute("src") ?? source, source])).values()];
+  const keys = all.map((source) => source.getAttribute("src") ?? source);
+  return all.filter((_, index) => keys.indexOf(keys[index]!) === index);
 }
 
 /** Captions have 15 px. This gives them 24 px on any projector, more on a larger one, and 15 px on a phone. */

@@ -46,6 +46,12 @@ function describePlace(picture: Element): string {
   const question = picture.closest(".what-if")?.querySelector("summary");
   if (question) return question.textContent;
 
+  // The comparison page has a section for each fault, and names the protocols in its menus.
+  const protocolId = picture.closest<HTMLElement>("[data-protocol]")?.dataset["protocol"];
+  const protocol = picture.closest("side-by-side")?.querySelector(`option[value="${protocolId}"]`);
+  const fault = picture.closest("section")?.querySelector("h3");
+  if (protocol && fault) return `${protocol.textContent} · ${fault.textContent}`;
+
   const [page, ...sections] = [...document.querySelectorAll("main :is(h1, h2)")]
     .filter((heading) => heading.compareDocumentPosition(picture) & Node.DOCUMENT_POSITION_FOLLOWING)
     .map(({ textContent }) => textContent.replace(/\u200B|(?<=^Step \d+):.*/g, "").trim());
