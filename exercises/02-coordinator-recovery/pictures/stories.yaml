@@ -99,3 +99,50 @@ presumes-commit-without-a-record-missed-no:
       **p1 votes No, and aborts.** The coordinator crashes before the vote arrives.
     3 coordinator restarts: >
       **The coordinator restarts** with an empty log, and commits what p1 has aborted.
+
+# The figures of docs/COMPARISON.md.
+
+compare-no-fault:
+  title: "Two-phase commit takes two rounds"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 decides to commit: >
+      **The coordinator decides.** It logs the commit, and tells both participants, which release their locks.
+  spans: { p1 1-5: locked, p2 2-6: locked }
+
+compare-refusal:
+  title: "Two-phase commit aborts without a trace"
+  scenes:
+    0 coordinator starts: >
+      **p2 votes No.** It can abort right away, because nobody can commit without its Yes.
+    4 decides to abort: >
+      **p1 rolls back.** Its changes were never committed, so no other transaction has seen them.
+  spans: { p1 1-5: locked }
+
+compare-crash:
+  title: "Two-phase commit blocks"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 crashes: >
+      **The coordinator crashes** just before the last vote arrives.
+    5 timer fires: >
+      **Asking around doesn't help.** For all that p1 and p2 know, the coordinator has committed, or aborted. They hold
+      their locks until it's back.
+  spans: { p1 1-: locked, p2 2-: locked }
+  notes: { 5: "", 7: "" }
+  ending: stuck
+
+compare-partition:
+  title: "Two-phase commit makes p2 wait"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 decides to commit: >
+      **The decision reaches only p1,** which commits. Other transactions can now read its half of the change.
+    8 timer fires: >
+      **p2 doesn't guess.** It keeps its locks, and asks again until the network heals.
+  spans: { p1 1-6: locked, p2 2-: locked }
+  notes: { 8: "" }
+  ending: stuck

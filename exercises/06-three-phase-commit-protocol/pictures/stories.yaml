@@ -93,3 +93,55 @@ restarted-pre-committed-commits:
       **p2 is alone and uncertain,** so it rightly aborts.
     8 p1 restarts: >
       **p1 trusts its log,** and commits.
+
+# The figures of docs/COMPARISON.md.
+
+compare-no-fault:
+  title: "Three-phase commit adds a round"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 sends a pre-commit: >
+      **The extra round.** Before anyone commits, everyone learns that all votes were Yes.
+    8 decides to commit: >
+      **The same outcome, later.** The rows were locked for one more round trip than in two-phase commit.
+  spans: { p1 1-9: locked, p2 2-10: locked }
+
+compare-refusal:
+  title: "Three-phase commit aborts in two rounds"
+  scenes:
+    0 coordinator starts: >
+      **p2 votes No.** It can abort right away, because nobody can commit without its Yes.
+    4 decides to abort: >
+      **p1 rolls back.** Only a commit needs the pre-commit round, so an abort is as quick as in two-phase commit.
+  spans: { p1 1-5: locked }
+
+compare-crash:
+  title: "Three-phase commit carries on, and aborts"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 crashes: >
+      **The coordinator crashes** just before the last vote arrives.
+    5 times out: >
+      **p1 takes over,** and finds that neither of them has a pre-commit.
+    8 decides to abort: >
+      **Both abort.** If no message is lost or late, the coordinator can't have committed without that round.
+  spans: { p1 1-8: locked, p2 2-9: locked }
+  notes: { 5: "", 8: "" }
+
+compare-partition:
+  title: "Three-phase commit splits the outcome"
+  scenes:
+    0 coordinator starts: >
+      **Both vote Yes,** and keep their rows locked until they learn the outcome.
+    4 sends a pre-commit: >
+      **The pre-commit reaches only p1.**
+    8 times out: >
+      **One side commits.** The coordinator takes p2's silence for a crash, and goes on without it.
+    11 times out: >
+      **The other side aborts.** p2 believes that it's the only survivor, and it has no pre-commit. Healing the network
+      won't undo either decision.
+  spans: { p1 1-9: locked, p2 2-12: locked }
+  notes: { 8: "", 11: "", 12: "" }
+  ending: wrong

@@ -228,3 +228,81 @@ aborts-on-silence:
     two of three acceptors: [a1, a2]
     leaders: [l0, l1]
     resource managers: [rm1, rm2]
+
+# The figures of docs/COMPARISON.md.
+
+compare-no-fault:
+  title: "Paxos Commit stores the votes on a majority"
+  scenes:
+    0 rm1 starts: >
+      **Both vote Yes** (`prepared`). They tell the acceptors, which store the votes and report them to the leader.
+    8 decides to commit: >
+      **Two of three are enough.** The leader announces the commit. It logs nothing, because the outcome follows from
+      the stored votes.
+  spans: { rm1 0-9: locked, rm2 4-10: locked }
+  lanes: [l0, a1, a2, a3, rm1, rm2]
+  groups: { leader: [l0], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
+  labels:
+    phase2a b0 rm1=prepared: prepared
+    phase2a b0 rm2=prepared: prepared
+    phase2b b0 rm1,rm2=prepared: phase2b
+
+compare-refusal:
+  title: "Paxos Commit can't outvote a No"
+  scenes:
+    0 rm1 starts: >
+      **rm2 votes No** (`aborted`), and aborts right away. The acceptors store that vote like any other.
+    8 decides to abort: >
+      **rm1 rolls back.** The majority only remembers the votes. A commit still takes a Yes from every participant.
+  spans: { rm1 0-9: locked }
+  lanes: [l0, a1, a2, a3, rm1, rm2]
+  groups: { leader: [l0], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
+  labels:
+    phase2a b0 rm1=prepared: prepared
+    phase2a b0 rm2=aborted: aborted
+    phase2b b0 rm1=prepared, rm2=aborted: phase2b
+
+compare-crash:
+  title: "Paxos Commit carries on, and commits"
+  scenes:
+    0 rm1 starts: >
+      **Both vote Yes** (`prepared`), and two of the three acceptors store the votes.
+    8 crashes: >
+      **The leader crashes** just before the last report arrives.
+    9 times out: >
+      **l1 takes over.** Any majority includes a1 or a2, so it finds both votes, and has them accepted again.
+    19 decides to commit: >
+      **Both commit.** That would be safe even if l0 were only slow, since it would learn the same votes.
+  spans: { rm1 0-20: locked, rm2 4-21: locked }
+  skip: [12, 15]
+  notes: { 9: "" }
+  lanes: [l0, l1, a1, a2, a3, rm1, rm2]
+  groups: { leaders: [l0, l1], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
+  labels:
+    phase2a b0 rm1=prepared: prepared
+    phase2a b0 rm2=prepared: prepared
+    phase2b b0 rm1,rm2=prepared: phase2b
+    phase1a b1: phase1a
+    phase1b b1 rm1=prepared@b0, rm2=prepared@b0: phase1b
+    phase2a b1 rm1,rm2=prepared: phase2a
+    phase2b b1 rm1,rm2=prepared: phase2b
+
+compare-partition:
+  title: "Paxos Commit makes the minority wait"
+  scenes:
+    0 rm1 starts: >
+      **Both vote Yes** (`prepared`), and two of the three acceptors store the votes.
+    8 decides to commit: >
+      **The decision reaches only rm1,** which commits.
+    11 times out: >
+      **rm2 keeps its locks, and retries.** With a leader and two acceptors on its side, it could finish. Alone, it has
+      to wait.
+  spans: { rm1 0-10: locked, rm2 4-: locked }
+  notes: { 11: "" }
+  ending: stuck
+  lanes: [l0, a1, a2, a3, rm1, rm2]
+  groups: { leader: [l0], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
+  labels:
+    phase2a b0 rm1=prepared: prepared
+    phase2a b0 rm2=prepared: prepared
+    phase2b b0 rm1,rm2=prepared: phase2b

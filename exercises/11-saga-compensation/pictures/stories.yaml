@@ -141,3 +141,58 @@ key-without-a-step:
   notes:
     2: reserves
     4: does nothing
+
+# The figures of docs/COMPARISON.md.
+
+compare-no-fault:
+  title: "A saga commits one step at a time"
+  scenes:
+    0 client starts: >
+      **Inventory reserves the book,** and commits. Other orders can already see that it's taken.
+    3 asks the payment: >
+      **Payment charges the card,** and commits too. Neither service has held a lock while it waited for the other.
+  spans: { inventory 2-: reserved }
+  notes: { 4: charges, 6: "" }
+  labels: { reserve order-1/1: reserve, charge order-1/2: charge }
+
+compare-refusal:
+  title: "A saga has to compensate"
+  scenes:
+    0 client starts: >
+      **Inventory reserves the book,** and commits. Other orders can already see that it's taken.
+    3 asks the payment: >
+      **Payment rejects the charge.** It's too late to roll the reservation back.
+    5 release the reservation: >
+      **A second transaction releases the book.** Meanwhile, another customer may have found it sold out.
+  spans: { inventory 2-6: reserved }
+  notes: { 8: "" }
+  labels: { reserve order-1/1: reserve, charge order-1/2: charge, release order-1/1: release }
+
+compare-crash:
+  title: "A saga stops halfway, without locks"
+  scenes:
+    0 client starts: >
+      **Inventory reserves the book,** and commits. Other orders can already see that it's taken.
+    3 crashes: >
+      **The coordinator crashes** just before the reply arrives.
+    end: >
+      **The order waits** until the coordinator restarts and reads its log. The book stays reserved and unpaid, but both
+      services are free to handle other orders.
+  spans: { inventory 2-: reserved }
+  ending: stuck
+  labels: { reserve order-1/1: reserve }
+
+compare-partition:
+  title: "A saga retries until it gets a reply"
+  scenes:
+    0 client starts: >
+      **Inventory reserves the book,** and commits. Other orders can already see that it's taken.
+    3 asks the payment: >
+      **Payment charges the card,** but it's cut off before its reply arrives.
+    6 times out: >
+      **The order waits.** The coordinator can't tell whether the card was charged, so it retries with the same
+      idempotency key.
+  spans: { inventory 2-: reserved }
+  notes: { 4: charges, 6: "" }
+  ending: stuck
+  labels: { reserve order-1/1: reserve, charge order-1/2: charge }

@@ -97,3 +97,19 @@ hears-itself:
     7 receives stockReleased: >
       **Inventory hears its own event,** and publishes it again, and again.
   lanes: [inventory, bus, payment]
+
+# The figures of docs/COMPARISON.md.
+
+compare-refusal:
+  title: "Choreography: each service reacts"
+  scenes:
+    0 customer starts: >
+      **Inventory sees the order,** reserves the book, and publishes an event that says so.
+    3 receives stockReserved: >
+      **Payment rejects the charge.** It publishes that, without knowing who listens.
+    5 receives paymentRefused: >
+      **Inventory knows what to do.** It subscribes to payment's failures, and releases the book. No service has a
+      record of the whole order.
+  spans: { inventory 2-6: reserved }
+  notes: { 8: "" }
+  lanes: [customer, bus, inventory, payment]

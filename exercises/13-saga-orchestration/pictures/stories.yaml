@@ -118,3 +118,18 @@ rings-for-all:
     reserve stumbled order-1: stumbled
     reserve stumbled order-2: stumbled
   lanes: [client, orchestrator, inventory]
+
+# The figures of docs/COMPARISON.md.
+
+compare-refusal:
+  title: "Orchestration: one node gives commands"
+  scenes:
+    0 client starts: >
+      **The orchestrator logs the order,** and tells inventory to reserve the book.
+    3 reserve done: >
+      **Payment rejects the charge,** and tells only the orchestrator.
+    5 charge refused: >
+      **The orchestrator knows what to do.** Inventory releases the book without learning why. One log has the whole
+      order, and the client can ask for its status.
+  spans: { inventory 2-6: reserved }
+  lanes: [client, orchestrator, inventory, payment]

@@ -114,7 +114,7 @@ export default defineConfig({
   lastUpdated: false,
   // Prefetching would load every page in the top bar's menus before the reader has done anything.
   router: { prefetchLinks: false },
-  vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "story-figure" } } },
+  vue: { template: { compilerOptions: { isCustomElement: (tag) => ["story-figure", "side-by-side"].includes(tag) } } },
   markdown: {
     theme: codeColors,
     config(md) {

@@ -29,6 +29,7 @@ import { keepPageInSidebar } from "./sidebar-scroll.ts";
 import "./look.css";
 import "./style.css";
 import "./collapsible.css";
+import "./side-by-side.css";
 
 // This click listener must be added before the router's, which would navigate away. The theme is loaded first.
 if (!import.meta.env.SSR) openTermsInPlace();
@@ -106,6 +107,8 @@ export default {
     onContentUpdated(() => {
       // Without this chunk, a figure stays a picture.
       if (document.querySelector("story-figure")) import("./story-figure.ts").catch(() => {});
+      // Without this one, the comparison shows all of its figures.
+      if (document.querySelector("side-by-side")) import("./side-by-side.ts").catch(() => {});
     });
   },
   enhanceApp({ app }) {
