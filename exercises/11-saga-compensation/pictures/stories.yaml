@@ -150,9 +150,8 @@ compare-no-fault:
     0 client starts: >
       **Inventory reserves the book,** and commits. Other orders can already see that it's taken.
     3 asks the payment: >
-      **Payment charges the card,** and commits too. Neither service has held a lock while it waited for the other.
-  spans: { inventory 2-: reserved }
-  notes: { 4: charges, 6: "" }
+      **Payment charges the card,** and commits too. Neither service holds a lock while it waits for the other.
+  notes: { 2: commits, 4: commits, 6: "" }
   labels: { reserve order-1/1: reserve, charge order-1/2: charge }
 
 compare-refusal:
@@ -164,8 +163,7 @@ compare-refusal:
       **Payment rejects the charge.** It's too late to roll the reservation back.
     5 release the reservation: >
       **A second transaction releases the book.** Meanwhile, another customer may have found it sold out.
-  spans: { inventory 2-6: reserved }
-  notes: { 8: "" }
+  notes: { 2: commits, 6: compensates, 8: "" }
   labels: { reserve order-1/1: reserve, charge order-1/2: charge, release order-1/1: release }
 
 compare-crash:
@@ -178,7 +176,7 @@ compare-crash:
     end: >
       **The order waits** until the coordinator restarts and reads its log. The book stays reserved and unpaid, but both
       services are free to handle other orders.
-  spans: { inventory 2-: reserved }
+  notes: { 2: commits }
   ending: stuck
   labels: { reserve order-1/1: reserve }
 
@@ -192,7 +190,6 @@ compare-partition:
     6 times out: >
       **The order waits.** The coordinator can't tell whether the card was charged, so it retries with the same
       idempotency key.
-  spans: { inventory 2-: reserved }
-  notes: { 4: charges, 6: "" }
+  notes: { 2: commits, 4: commits, 6: "" }
   ending: stuck
   labels: { reserve order-1/1: reserve, charge order-1/2: charge }

@@ -110,6 +110,5 @@ compare-refusal:
     5 receives paymentRefused: >
       **Inventory knows what to do.** It subscribes to payment's failures, and releases the book. No service has a
       record of the whole order.
-  spans: { inventory 2-6: reserved }
-  notes: { 8: "" }
+  notes: { 2: reserves, 6: releases, 8: "" }
   lanes: [customer, bus, inventory, payment]

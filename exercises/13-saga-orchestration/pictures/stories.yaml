@@ -131,5 +131,5 @@ compare-refusal:
     5 charge refused: >
       **The orchestrator knows what to do.** Inventory releases the book without learning why. One log has the whole
       order, and the client can ask for its status.
-  spans: { inventory 2-6: reserved }
+  notes: { 2: reserves, 6: releases }
   lanes: [client, orchestrator, inventory, payment]

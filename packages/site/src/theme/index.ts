@@ -29,7 +29,6 @@ import { keepPageInSidebar } from "./sidebar-scroll.ts";
 import "./look.css";
 import "./style.css";
 import "./collapsible.css";
-import "./side-by-side.css";
 
 // This click listener must be added before the router's, which would navigate away. The theme is loaded first.
 if (!import.meta.env.SSR) openTermsInPlace();

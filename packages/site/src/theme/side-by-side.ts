@@ -3,6 +3,8 @@
  * shows two figures of one row at a time. The URL has the choice, as in `?left=2pc&right=saga#the-network-splits`.
  */
 import { getScrollOffset } from "vitepress";
+import { addStyle } from "../workbench/page/add-style.ts";
+import style from "./side-by-side.css?inline";
 
 type Side = "left" | "right";
 /** The `data-protocol` of the figure on each side. */
@@ -120,6 +122,7 @@ class SideBySide extends HTMLElement {
   }
 }
 
+addStyle(style);
 customElements.define("side-by-side", SideBySide);
 
 function findTarget(): Element | null {
