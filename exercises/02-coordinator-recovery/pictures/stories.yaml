@@ -128,8 +128,8 @@ compare-crash:
     4 crashes: >
       **The coordinator crashes** just before the last vote arrives.
     5 timer fires: >
-      **Asking around doesn't help.** For all that p1 and p2 know, the coordinator has committed, or aborted. They hold
-      their locks until it's back.
+      **Asking around doesn't help.** Neither can tell whether the coordinator has committed, so they hold their locks
+      until it's back.
   spans: { p1 1-: locked, p2 2-: locked }
   notes: { 5: "", 7: "" }
   ending: stuck

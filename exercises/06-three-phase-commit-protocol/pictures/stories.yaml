@@ -113,7 +113,8 @@ compare-refusal:
     0 coordinator starts: >
       **p2 votes No.** It can abort right away, because nobody can commit without its Yes.
     4 decides to abort: >
-      **p1 rolls back.** Only a commit needs the pre-commit round, so an abort is as quick as in two-phase commit.
+      **p1 rolls back.** Only a commit needs the pre-commit round, so an abort takes no more rounds than in two-phase
+      commit.
   spans: { p1 1-5: locked }
 
 compare-crash:
@@ -126,7 +127,7 @@ compare-crash:
     5 times out: >
       **p1 takes over,** and finds that neither of them has a pre-commit.
     8 decides to abort: >
-      **Both abort.** If no message is lost or late, the coordinator can't have committed without that round.
+      **Both abort.** Had the coordinator committed, a synchronous network would have delivered the pre-commits by now.
   spans: { p1 1-8: locked, p2 2-9: locked }
   notes: { 5: "", 8: "" }
 

@@ -255,6 +255,7 @@ compare-refusal:
     8 decides to abort: >
       **rm1 rolls back.** The majority only remembers the votes. A commit still takes a Yes from every participant.
   spans: { rm1 0-9: locked }
+  skip: [10]
   lanes: [l0, a1, a2, a3, rm1, rm2]
   groups: { leader: [l0], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
   labels:
@@ -270,9 +271,10 @@ compare-crash:
     8 crashes: >
       **The leader crashes** just before the last report arrives.
     9 times out: >
-      **l1 takes over.** Any majority includes a1 or a2, so it finds both votes, and has them accepted again.
+      **The second leader takes over.** Any majority includes a1 or a2, so it finds both votes, and has them accepted
+      again.
     19 decides to commit: >
-      **Both commit.** That would be safe even if l0 were only slow, since it would learn the same votes.
+      **Both commit.** That would be safe even if the first leader were only slow, since it would learn the same votes.
   spans: { rm1 0-20: locked, rm2 4-21: locked }
   skip: [12, 15]
   notes: { 9: "" }

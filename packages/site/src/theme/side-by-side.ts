@@ -26,7 +26,10 @@ class SideBySide extends HTMLElement {
 
     const [, ...headers] = this.querySelectorAll("th");
     const figures = this.querySelectorAll<HTMLElement>("[data-protocol]");
-    this.protocols = headers.map(({ textContent: name }, index) => ({ name, id: figures[index]!.dataset["protocol"]! }));
+    this.protocols = headers.map(({ textContent: name }, index) => ({
+      name,
+      id: figures[index]!.dataset["protocol"]!,
+    }));
 
     this.createPanes();
     for (const row of this.rows) this.makeSelectable(row);
@@ -66,7 +69,9 @@ class SideBySide extends HTMLElement {
     row.onclick = (event) => {
       const target = event.target as Element;
       const isSelectingText = getSelection()?.type === "Range";
-      if (target.closest("a") || isSelectingText) return;
+      // The router follows the link, but leaves the keyboard's focus in the table.
+      if (target.closest("a")) return findTarget()?.focus({ preventScroll: true });
+      if (isSelectingText) return;
 
       const id = this.protocols[(target.closest("td")?.cellIndex ?? 0) - 1]?.id;
       if (id && !Object.values(this.readPair()).includes(id)) this.choose("right", id, row.sectionRowIndex);
@@ -125,6 +130,6 @@ class SideBySide extends HTMLElement {
 addStyle(style);
 customElements.define("side-by-side", SideBySide);
 
-function findTarget(): Element | null {
+function findTarget(): HTMLElement | null {
   return document.getElementById(location.hash.slice(1));
 }
