@@ -47,6 +47,11 @@ it("leaves at most seven files to the author, and the manual shows them as they 
     expect(files.map(([, text]) => text)).toContainEqual(expect.stringContaining(code!));
 });
 
+it("gives the solution a test script, which grades its reference", () => {
+  const { scripts } = JSON.parse(new Map(scaffold(id)).get(`solutions/${id}/package.json`)!);
+  expect(scripts.test).toBe(`run-source ../../packages/workbook/src/main.ts grade ${id} --solution`);
+});
+
 it("makes the story that the manual shows", () => {
   const page = readFileSync(join(root, "docs/instructors/write-an-exercise.md"), "utf8");
   const [, story = "no story"] = /^```yaml\n(.*?)^```/ms.exec(page) ?? [];

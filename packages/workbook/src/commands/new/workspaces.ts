@@ -56,6 +56,7 @@ function solutionManifest(id: string): object {
     ...common,
     imports: { "#submission/*": "./src/*", "#reference/*": "./src/*", "#given/*": `@workbook/${id}/given/*` },
     scripts: {
+      test: `run-source ../../packages/workbook/src/main.ts grade ${id} --solution`,
       ...typecheckScripts("check-solution-types.ts"),
       prove,
       "prove-rest": `${prove} rest`,
