@@ -69,6 +69,13 @@ describe("a handout", () => {
     expect(pages.filter((name) => shown.includes(`docs/${name}.md`))).toEqual(pages.slice(0, 3));
   });
 
+  it("has none of the maintainers' workflows, which would run in every student's repository", () => {
+    const githubFiles = files.filter((path) => path.startsWith(".github/"));
+
+    expect(githubFiles).toContain(".github/workflows/advisories.yml");
+    expect(githubFiles.filter(isForLearners)).toEqual([".github/workflows/publish-site.yml"]);
+  });
+
   it("contains starters but no src/, so that unpacking it overwrites no work", () => {
     const shown = [...files, "exercises/01-two-phase-commit/src/coordinator.ts"].filter(isForLearners);
     expect(shown).toContain("exercises/01-two-phase-commit/starter/coordinator.ts");

@@ -25,7 +25,7 @@ const excludedPaths = [
   /^packages\/(?!harness\/)[^/]+\/test\//,
   /^packages\/harness\/test\/protocols\//,
   /^packages\/tools\/src\/(bench\/|screenshots\/|measurements\/(protocol-costs|paxos-commit-cost)\.ts$)/,
-  /^\.ci\/|^\.github\/workflows\/(gate|release-checks)\.yml$/,
+  /^\.ci\/|^\.github\/workflows\/(advisories|gate|release-checks)\.yml$/,
   /^\.github\/(CONTRIBUTING|SECURITY)\.md$/,
   // These pages discuss the solutions throughout.
   /^(docs\/HACKING|packages\/tools\/README)\.md$/,
