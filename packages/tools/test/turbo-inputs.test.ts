@@ -5,12 +5,15 @@
  * @module-tag thorough
  * @module-tag repository
  */
-import { posix } from "node:path";
+import { execFileSync } from "node:child_process";
+import { join, posix, relative, sep } from "node:path";
+import { buildSources } from "@workbook/launcher";
+import { createTempFolder } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { buildSync } from "esbuild";
 import { beforeAll, expect, it } from "vitest";
 import { readGraderFiles } from "../../classroom/src/grade/grader-hash.ts";
-import { type PlannedTask, TurboPlan } from "../src/tasks/turbo.ts";
+import { isHashBlindToNode, type PlannedTask, TurboPlan, turboExecArgs } from "../src/tasks/turbo.ts";
 import { readWorkspaces } from "../src/tasks/workspaces.ts";
 import { stages as stageNames } from "../src/test/stage-cache.ts";
 import { listSuites } from "../src/test/suites.ts";
@@ -123,6 +126,44 @@ it.each([
   expect(listModules(findTask(id)).filter((file) => !hashedFiles.has(file))).toEqual([]);
 });
 
+it("the suites that run commands hash all that the launcher bundles, including on-demand imports", async () => {
+  const entries = { main: join(root, "packages/workbook/src/main.ts") };
+  const { inputs } = await buildSources(root, entries, createTempFolder("bundle-"));
+  const sources = inputs
+    .map((file) => relative(root, file).replaceAll(sep, "/"))
+    .filter((file) => file.startsWith("packages/") && !file.includes("node_modules"));
+  const ids = suiteIds.filter((id) => /\/(workbook|site|tools)#|postgres#test:course/.test(id));
+
+  expect(sources).toContain("packages/classroom/src/index.ts");
+  for (const id of ids)
+    expect(
+      sources.filter((file) => !listHashedFiles(id).has(file)),
+      id,
+    ).toEqual([]);
+});
+
+it("a suite notices if turbo was started without npx, and so doesn't know the version of Node.js", () => {
+  const id = "@workbook/token#test:code";
+  const [node, argv, options] = turboExecArgs(root, id, "--dry=json");
+  const agent = `npm/11.0.0 node/${process.version} linux x64`;
+  const isBlind = (turbosAgent: string | undefined) => {
+    const env = { ...options.env, WORKBOOK_NODE: undefined, npm_config_user_agent: turbosAgent };
+    const tasks: PlannedTask[] = JSON.parse(execFileSync(node, argv, { ...options, env })).tasks;
+    const { hash } = tasks.find(({ taskId }) => taskId === id)!;
+    return isHashBlindToNode(root, id, { ...env, TURBO_HASH: hash, npm_config_user_agent: agent });
+  };
+
+  expect(isBlind(undefined)).toBe(true);
+  expect(isBlind(agent)).toBe(false);
+});
+
+it("every solution has a test script, which grades its own reference", () => {
+  for (const { name, folder } of workspaces.filter(({ folder }) => folder.startsWith("solutions/")))
+    expect(findTask(`${name}#test`).command).toMatch(
+      new RegExp(` grade ${posix.basename(folder).slice(0, 2)}\\S* --solution$`),
+    );
+});
+
 const gradedFiles = [
   "package.json",
   "packages/explorer/src/index.ts",
@@ -183,6 +224,7 @@ function listReruns(file: string): string[] {
 
 /** `spares` has parts of names: `#prove-` stands for the later stages of all exercises, and `$` for a name's end. */
 const edits = [
+  { file: "exercises/00-warm-up/src/.gitignore", reruns: ["course#test:course"], spares: ["#prove"] },
   { file: "packages/site/README.md", reruns: ["workbook#test:repository"], spares: ["#browser:course", ":pages"] },
   {
     file: "docs/GLOSSARY.md",
@@ -228,15 +270,7 @@ const edits = [
       "site#browser:repository",
       "docs#api",
     ],
-    spares: [
-      "#prove",
-      "#measure",
-      "intake#",
-      "workbook#test:course",
-      "workbook#test:hidden",
-      "#browser:course",
-      ":pages",
-    ],
+    spares: ["#prove", "#measure", "intake#", "grading#"],
   },
   {
     file: "packages/diagram/src/board/style.ts",
@@ -250,7 +284,7 @@ const edits = [
   },
   {
     file: "packages/tools/src/check/text-rules.ts",
-    reruns: ["tools#test:code"],
+    reruns: ["tools#test:code", "workbook#test:course"],
     spares: ["#prove$", "#prove-variants", "#measure", "docs#", "harness#", "#browser:course"],
   },
   {

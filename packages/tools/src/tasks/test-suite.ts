@@ -9,6 +9,7 @@ import { runVitest } from "../test/run-vitest.ts";
 import { formatEvent } from "../test/suite-events.ts";
 import { listSuites, type Part, type Suite, toTagFilter } from "../test/suites.ts";
 import { findUnhashedReads } from "../test/unhashed-reads.ts";
+import { isHashBlindToNode } from "./turbo.ts";
 
 const root = resolve(fileURLToPath(new URL("../../../..", import.meta.url)));
 const { npm_package_name: workspace, npm_lifecycle_event: task } = process.env;
@@ -18,6 +19,10 @@ const part = process.env["WORKBOOK_TEST_PART"] as Part | undefined;
 
 const suite = listSuites(root, part).find(({ id }) => id === `${workspace}#${task}`);
 if (!suite) throw new Error(`${workspace} has no test file for the script "${task}"; remove the script`);
+if (isHashBlindToNode(root, suite.id, process.env)) {
+  print(`turbo would reuse this result on any version of Node.js. Start it with npx: npx turbo run ${suite.id}`);
+  process.exit(1);
+}
 
 // The commands that tests run behave differently in a workspace's folder.
 process.chdir(root);

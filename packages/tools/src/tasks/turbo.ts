@@ -11,6 +11,21 @@ export function turboExecArgs(root: string, ...args: readonly string[]) {
   return [process.execPath, argv, { cwd: root, env, encoding: "utf8", maxBuffer: 1 << 28 }] as const;
 }
 
+/**
+ * Whether turbo runs this task under a hash that would be the same on another version of Node.js. It learns the version
+ * from `turboExecArgs`, or else from the user agent of the `npx` that started it.
+ */
+export function isHashBlindToNode(root: string, id: string, taskEnv: NodeJS.ProcessEnv): boolean {
+  const { TURBO_HASH: hash, WORKBOOK_NODE: version, npm_config_user_agent: agent, ...env } = taskEnv;
+  if (hash === undefined || version !== undefined) return false;
+  if (!agent?.includes(`node/${process.version} `)) return true;
+
+  // The npm that runs the task's script sets a user agent too, so only the hash tells whether turbo saw one.
+  const [node, argv, options] = turboExecArgs(root, id, "--dry=json");
+  const tasks: PlannedTask[] = JSON.parse(execFileSync(node, argv, { ...options, env })).tasks;
+  return tasks.some((task) => task.hash === hash);
+}
+
 export interface PlannedTask {
   readonly taskId: string;
   readonly task: string;
