@@ -72,7 +72,7 @@ it("has the untracked exercise, in its README and in its lock file", () => {
   expect(paths.sort().join(" ")).toBe(
     "README.md edition.json exercise.json given/cluster.ts package.json starter/node.ts test/helper.ts test/visible.test.ts",
   );
-  expect(read("README.md")).toContain(`[50](${own}/README.md)`);
+  expect(read("README.md")).toContain(`50 [Sagas: compensate instead of locking](${own}/README.md)`);
   expect(JSON.parse(read("package-lock.json")).packages).toMatchObject({
     [own]: { name: "@workbook/50-own" },
     "node_modules/@workbook/50-own": { resolved: own, link: true },

@@ -17,9 +17,8 @@ function linkToLesson(text: string, page: string, id: string): string {
   return `[${text}](${relativeUrl(page, `exercises/${id}/README.md`)})`;
 }
 
-function linkInTrack(page: string, exercise: Exercise): string {
-  const link = linkNumbers(page, [exercise]);
-  return exercise.optional ? `(${link})` : link;
+function linkInTrack(page: string, { id, title, optional }: Exercise): string {
+  return `${id.slice(0, 2)} ${linkToLesson(title, page, id)}${optional ? " (optional)" : ""}`;
 }
 
 /**
@@ -34,15 +33,14 @@ export function formatPrerequisites(
   return [...prerequisites.map(format), alternatives.map(format).join(" or ")].filter(Boolean).join(", ") || "nothing";
 }
 
-/** A row for each track, with links to its exercises in order. The optional ones are in parentheses. */
+/** A row for each track, with a line for each of its exercises. */
 const tracks: CourseTable = (root, page, ids) => {
-  const rows = readTracks(root, ids).map(({ name, summary, exercises, hours }) => [
+  const rows = readTracks(root, ids).map(({ name, exercises, hours }) => [
     `**${name}**`,
-    summary,
-    exercises.map((exercise) => linkInTrack(page, exercise)).join(", "),
+    exercises.map((exercise) => linkInTrack(page, exercise)).join("<br>"),
     hours,
   ]);
-  return markdownTable(["track", "topics", "exercises", "hours"], rows);
+  return markdownTable(["track", "exercises, in order", "hours"], rows);
 };
 
 /** A section for each track, with a row for each of its exercises. */

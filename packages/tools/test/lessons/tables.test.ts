@@ -109,9 +109,9 @@ describe("a page of docs", () => {
 
   it("lists an exercise by track and by part", async () => {
     const link = `[90](../exercises/${toy}/README.md)`;
-    expect(await written("tracks")).toContain(`| **More exercises** | exercises added to this course | ${link} | 1 |`);
+    expect(await written("tracks")).toContain(`| **More exercises** | 90 [A toy](../exercises/${toy}/README.md) | 1 |`);
     expect(await written("exercises")).toMatch(
-      /### More exercises\n\nAbout an hour: [^|]*\| number [\s\S]*\| 90 \| \[A toy\]/,
+      /### More exercises\n\nAbout an hour: exercises added to this course[^|]*\| number [\s\S]*\| 90 \| \[A toy\]/,
     );
     expect(await written("parts")).toContain(`| ${exercise.subtrack} | ${link} |`);
   });
