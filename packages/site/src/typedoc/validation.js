@@ -2,6 +2,8 @@
  * Checks what TypeDoc's own validation doesn't: that public exports have summaries and described parameters and
  * properties, which say more than their names. TypeDoc's `requiredToBeDocumented` can't be limited to public pages, and
  * skips the properties of parameters.
+ *
+ * In a zod union, put a member's comment on its discriminant.
  */
 import { ReflectionKind } from "typedoc";
 import { isPublic } from "./audiences.js";

@@ -99,7 +99,7 @@ export class Workbench {
     if (testsStore) this.tests = new OwnTests(exercise, testsStore, (code, request) => this.replay(request, code));
   }
 
-  /** Loads the grader, and bundles the current files ahead of the first grade. */
+  /** Loads the grader, and bundles the files ahead of the first grade, since the first bundle takes seconds. */
   start(): void {
     this.starting ??= this.load();
     void this.check();

@@ -1,4 +1,9 @@
-/** `npm run bench -- --page`: compares grading in the browser with grading on the command line. */
+/**
+ * `npm run bench -- --page`: compares grading in the browser with grading on the command line.
+ *
+ * `ratio` is the page's wall time as a multiple of the command line's. `of processor` is the same for CPU time, which
+ * is more reliable on a busy machine.
+ */
 
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -31,7 +31,7 @@ export function identifyCourse(root: string): Identity {
   }
 }
 
-/** The file also records its own path. */
+/** The file also records its own path, which tells a copied folder from a moved one. */
 function readIdFile(path: string): (Identity & { readonly file: string }) | undefined {
   try {
     const { course, formerName, file } = JSON.parse(readFileSync(path, "utf8"));

@@ -1,4 +1,10 @@
-/** The host environment in a Web Worker: draining the microtask queue, and collecting unhandled rejections. */
+/**
+ * The host environment in a Web Worker: draining the microtask queue, and collecting unhandled rejections.
+ *
+ * A turn of the event loop takes longer than most steps, and a browser can't say whether a step has touched a promise.
+ * So the harness notes the promises that it creates, and `compiler` instruments the functions that might create others.
+ * A step that does neither doesn't wait.
+ */
 import type { HostEnvironment } from "@workbook/harness";
 import { notedPromises } from "@workbook/harness/internal";
 import type { BundleResult } from "../messages.ts";

@@ -1,5 +1,10 @@
 <script setup lang="ts">
-/** The schedule that used to break a step, replayed on the learner's code. */
+/**
+ * The schedule that used to break a step, replayed on the learner's code.
+ *
+ * That's the learner's last failing run if the same faults break the same property as in the step's picture, and
+ * otherwise the picture's run.
+ */
 import { computed, onBeforeUnmount, onMounted, shallowRef, watch } from "vue";
 import type { StepResult } from "../grader/grade-state.ts";
 import type { ReplayedRun, ReplayRequest } from "../messages.ts";

@@ -1,4 +1,8 @@
-/** The event that is selected on a board, and the lines of the learner's code that it ran. */
+/**
+ * The event that is selected on a board, and the lines of the learner's code that it ran.
+ *
+ * A grade never moves the cursor or switches files. Selecting an event switches files, and Enter moves the cursor.
+ */
 import type { NarratedRun } from "@workbook/diagram/board";
 import type { InjectionKey } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";

@@ -2,6 +2,9 @@
  * Starts the system's Chromium, Firefox or WebKitGTK behind one small interface. Playwright drives only its own builds
  * of the last two, so they get WebDriver commands: WebKit over HTTP, and Firefox over its built-in Marionette socket,
  * because Debian has no geckodriver.
+ *
+ * WebKitGTK 2.50.6 occasionally crashes in its JIT compiler during a grade, with no known trigger or workaround. Its
+ * WebDriver then reports "page crash or hang", and `dmesg` shows a segfault in `JITWorker`.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
