@@ -208,7 +208,7 @@ function findWrongVerdict(graph: Graph, answer: Plain | undefined): Flaw | undef
     };
   if (secondConditionFlaw) {
     const { node } = graph.locals[secondConditionFlaw.state]!;
-    const sentence = `you call this protocol non-blocking, but ${node} can be in the same local state in two runs: in one, another node has committed; in the other, a Yes vote is still missing. In this state, ${node} can neither abort nor commit safely`;
+    const sentence = `you call this protocol non-blocking, but ${node} can't tell this run, in which another node has committed, from one in which a Yes vote is still missing (not shown). Its local state is the same in both, so it can neither abort nor commit safely`;
     return {
       property,
       sentence,

@@ -105,7 +105,8 @@ export function allEnd(fates: readonly Fate[], cancels: Cancels, names = default
     (all) => {
       const index = findOpen(all);
       const saga = names[index]!;
-      return diagnoseOpenOrder(saga, all[saga] ?? untouched, fates[index]!, isCancelled(cancels, saga));
+      const diagnosis = diagnoseOpenOrder(saga, all[saga] ?? untouched, fates[index]!, isCancelled(cancels, saga));
+      return { ...diagnosis, data: { saga } };
     },
   );
 }

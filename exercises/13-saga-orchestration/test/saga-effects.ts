@@ -94,7 +94,7 @@ function endAsFated(goal: string, dealt: Deal, names: (all: Sagas) => readonly s
     (all) => findOpen(all) === undefined,
     (all) => {
       const saga = findOpen(all)!;
-      return diagnoseOpenSaga(saga, fateOf(dealt, saga), all[saga] ?? untouched);
+      return { ...diagnoseOpenSaga(saga, fateOf(dealt, saga), all[saga] ?? untouched), data: { saga } };
     },
   );
 }

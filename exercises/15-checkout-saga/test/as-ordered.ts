@@ -135,7 +135,7 @@ export const reasonsAreGiven: Always = always(
   ({ invented }) =>
     invented && {
       code: "invented-reason",
-      sentence: `order ${invented.order} was reported as "${invented.reason}", but no service gave that reason for it`,
+      sentence: `order ${invented.order} was reported as "${invented.reason}", but no service gave that reason for it`, data: { order: invented.order },
       subjects: [],
     },
 );

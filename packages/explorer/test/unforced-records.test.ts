@@ -64,6 +64,15 @@ it("names a lost record that recovery would have used", async () => {
   expect(violation?.data).toEqual({ unforced: "lost", unforcedAt: "db" });
 });
 
+it("of several lost records, names the one that recovery needs", async () => {
+  const violation = await findViolation((ctx) => {
+    if (!ctx.restarted) for (const type of ["begin", "commit", "end"]) ctx.log.write({ type });
+    ctx.decide(ctx.log.records.length < 2 ? "abort" : "commit");
+  }, keepsItsDecision);
+
+  expect(violation?.sentence).toContain('erased an unforced "commit" record');
+});
+
 it("ignores a lost record that recovery doesn't read", async () => {
   const violation = await findViolation((ctx) => {
     if (!ctx.restarted) ctx.log.write({ type: "commit" });

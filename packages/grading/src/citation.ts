@@ -83,7 +83,9 @@ export function cite(outline: Outline, failure: Failure): Citation {
   if (!row) return isCodeError ? { rules: [] } : { rules: ownRules, hint: failure.hint || undefined };
 
   if (row.rules.length === 0) {
-    const fallback = isCodeError ? undefined : toSentence(title);
+    // A title may state a safety property too, which a hang doesn't break.
+    const statement = run?.violation?.kind === "stuck" ? `every run eventually leads to "${property}"` : title;
+    const fallback = isCodeError ? undefined : toSentence(statement);
     return { rules: [], guarantee: findGuarantee(outline, property) ?? fallback };
   }
 

@@ -170,7 +170,7 @@ export function createFeedback(lesson: Lesson, records: readonly Graded[], histo
   const aside = isPassedOver ? `This run is from ${owner}, because those of step ${numberToFix} ${reason}.` : undefined;
 
   const isRegression = !isElsewhere && position?.brokenSteps.includes(numberToFix) && shown.fault !== "unfinished";
-  const regression = `You're at step ${position?.number}, but step ${numberToFix} no longer passes`;
+  const regression = `Step ${numberToFix} no longer passes`;
   return {
     next: "fix",
     position,
@@ -352,13 +352,15 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
  * The requirement's step, unless it's hidden, and the broken rule. A step's title describes the lesson's own example,
  * and would read as a diagnosis of this run, so only a `todo` gets it.
  */
-function describeHeading({ steps }: Lesson, record: Graded, { rules, laterStep }: Diagnosis): string | undefined {
+function describeHeading({ steps }: Lesson, record: Graded, { rules, laterStep, verdictKey }: Diagnosis): string | undefined {
   if (failedToLoad(record)) return "Your code doesn't load";
   if (record.fault === "unfinished") return "The search doesn't finish";
 
   const brokenRules = rules.length > 0 ? `${rules.join(" or ")} is broken` : undefined;
   const number = record.visibility === "hidden" ? 0 : findStep(steps, record.id);
-  if (number === 0) return brokenRules && `Rule ${brokenRules}`;
+  if (number === 0 && brokenRules) return `Rule ${brokenRules}`;
+  // A requirement's title covers all of its properties and faults, so it may not describe this run.
+  if (number === 0) return record.visibility === "hidden" && verdictKey ? "A hidden requirement fails" : undefined;
   if (record.status === "not-started") return describeStep(steps, number);
 
   const untitledStep = `Step ${number} of ${steps.length}`;

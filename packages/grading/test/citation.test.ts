@@ -28,6 +28,13 @@ function citeRun(
   return cite(outline, { id, title: "nothing is lost", status: status as RequirementRecord["status"], hint, run });
 }
 
+it("a hang without a rule states its own goal, and not the requirement's title", () => {
+  const violation = { property: "a reply", sentence: "", step: 0, kind: "stuck" };
+  const run = { steps: [], violation } as unknown as Trace;
+  const { guarantee } = cite(withEvidenceOnly, { id: "", title: "nodes agree", status: "failed", hint: "", run });
+  expect(guarantee).toMatchInlineSnapshot(`"Every run eventually leads to "a reply"."`);
+});
+
 describe("a row with codes", () => {
   const citations = [
     { rules: [1], properties: ["*"], codes: ["effect-twice"], data: { effect: "a debit *" } },

@@ -60,6 +60,18 @@ it.each([
   ["$n receives write; no B restarts; $n crashes", [2, 3]],
   ["A restarts; then A sends vote", [7]],
   ["A crashes; the run ends", [3]],
+  ["$n starts; never $n decides", []],
+  ["$n starts; then $n writes", [1]],
 ])("%s matches in the steps %j", (patterns, steps) => {
   expect(findMatch(patterns.split("; "), listEvents(run))).toEqual(steps);
+});
+
+it.each([
+  ["A sends vote tx=$t", { data: { tx: "T1" } }, [2]],
+  ["A sends vote tx=$t", { data: { tx: "T3" } }, undefined],
+  ["A sends vote tx=$t; A sends vote tx=$u", { data: { tx: "T2" } }, [2, 7]],
+  ["$n restarts", { data: { tx: "T3" } }, [7]],
+  ["$n restarts", { nodes: ["B"] }, [6]],
+])("%s, for a violation about %j, matches in the steps %j", (patterns, topic, steps) => {
+  expect(findMatch(patterns.split("; "), listEvents(run), topic)).toEqual(steps);
 });

@@ -129,14 +129,15 @@ export function noStateBesideBothOutcomes(graph: StateGraph): Flaw | undefined {
   const { node } = itemAt(graph.locals, shortest.state);
   const committed = itemAt(graph.globals, shortest.commit);
   const aborted = itemAt(graph.globals, shortest.abort);
-  const describeOutcome = (global: GlobalState, decision: Decision) =>
-    `${findDecider(graph, global, shortest.state, decision)} has ${decision === "commit" ? "committed" : "aborted"} (${graph.clusters[global.cluster]})`;
-  const sentence = `${node} can be in the same local state in two runs: in one, ${describeOutcome(committed, "commit")}; in the other, ${describeOutcome(aborted, "abort")}. If ${node} has to decide alone in this state, it can only guess`;
+  const committer = findDecider(graph, committed, shortest.state, "commit");
+  const aborter = findDecider(graph, aborted, shortest.state, "abort");
+  const otherRun = `one in which ${aborter} has aborted (not shown: ${graph.clusters[aborted.cluster]})`;
+  const sentence = `${node} can't tell this run, in which ${committer} has committed, from ${otherRun}. Its local state is the same in both, so if it has to decide alone, it can only guess`;
   return {
     property: "concurrency sets",
     sentence,
     code: "both-outcomes-possible",
-    subjects: [node, findDecider(graph, committed, shortest.state, "commit")],
+    subjects: [node, committer],
     global: shortest.commit,
   };
 }

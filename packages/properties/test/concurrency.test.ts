@@ -96,7 +96,7 @@ describe("a violation of the first condition", () => {
   it("names the state and both outcomes, and shows the run with the commit", () => {
     const flaw = noStateBesideBothOutcomes(twoPhase);
     expect(flaw?.sentence).toMatch(
-      /^p1 can be in the same local state in two runs: in one, c has committed \(toy\); in the other, p2 has ab/,
+      /^p1 can't tell this run, in which c has committed, from one in which p2 has aborted \(not shown: toy/,
     );
     expect(flaw?.global).toBe(beginning.length);
     expect(noStateBesideBothOutcomes(threePhase)).toBeUndefined();

@@ -74,7 +74,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     const number = Number(/(\d+)▶/.exec(opening)?.[1]);
     expect(opening).toMatch(/▌ .*ctx\.emit/);
 
-    expect(await press("\x1b[A", `In event ${number - 1},`)).toContain(`${number - 1}▶`);
+    expect(await press("\x1b[A", new RegExp(`${number - 1}▶[^]*q quit`))).toContain(`In event ${number - 1},`);
     await press("q", "exit code 0");
   });
 

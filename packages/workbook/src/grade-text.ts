@@ -251,9 +251,9 @@ export function positionText(feedback: Feedback): string {
 function positionLines({ next, position }: Feedback): string[] {
   if (!position) return [];
 
-  // Below a failure, the bare title would read as its diagnosis.
-  const step = next === "fix" ? `Your progress: ${position.step}` : bold(position.step);
-  return [step, ...(position.warning ? [position.warning] : [])];
+  // Below a failure, the step's title would read as its diagnosis, and may name a fault that its run doesn't have.
+  if (next === "fix") return [position.warning ?? `You're at step ${position.number}.`];
+  return [bold(position.step), ...(position.warning ? [position.warning] : [])];
 }
 
 function joinIds(records: readonly RequirementRecord[]): string {

@@ -236,6 +236,6 @@ it("the failing run of step 1 is printed before a hidden requirement's result, a
   expect(out.match(/Step \d of 1.*\(once\)/g)).toHaveLength(1);
   // A terminal has at least 24 rows.
   expect(out.split("\n").slice(-20).join("\n")).toMatch(
-    /✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:[\s\S]* of 100 points.*\n {2}Your progress: Step 1 of 1/,
+    /✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:[\s\S]* of 100 points.*\n {2}You're at step 1\./,
   );
 });

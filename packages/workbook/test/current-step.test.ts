@@ -81,6 +81,11 @@ it("neither the grade nor the dashboard names a step for a hidden requirement", 
   expect(grade).toMatch(/^ Rule 8 is broken \(two-crashes\)/);
 });
 
+it("a hidden requirement's title doesn't head a run that breaks no rule", () => {
+  const { grade } = show(fail("two-crashes", "AC1 agreement", { visibility: "hidden" }));
+  expect(grade).toMatch(/^ A hidden requirement fails \(two-crashes\)/);
+});
+
 it("heading, rules and hint follow the violated property", () => {
   expect(show(fail("recovers", "constant vote")).grade).toMatch(
     /Step 2 of \d: rule 2 is broken .* Rule 2\. .*#rule-2\) hint: .* the-promise/,
@@ -143,12 +148,13 @@ describe("a learner who has reached step 6", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("stays there when earlier steps break, in the grade, the status, Vitest and the checkpoint on offer", () => {
+  it("stays there when earlier steps break, while the grade names only those", () => {
     recordGrade(root, broken, true);
     recordGrade(root, broken, true);
 
     expect(gradeText(broken, target)).not.toContain("Step 2 of");
-    expect(gradeText(broken, target)).toMatch(/ points.*\n.*Step 6 of.*\n +Steps 2 and 3 passed before/);
+    expect(gradeText(broken, target)).toMatch(/Step 2 no longer passes[\s\S]* points.*\n +Steps 2 and 3 passed before/);
+    expect(gradeText(broken, target)).not.toMatch(/step 6/i);
     expect(readCourseStatus(root).exercises.find(({ id }) => id === exercise)?.step).toMatch(/^Step 6 of/);
     expect(advise({ exercise, target, records: broken, isComplete: true })).toContainEqual(
       expect.stringContaining("You are at step 6 of"),

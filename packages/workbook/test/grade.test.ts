@@ -75,7 +75,7 @@ describe("grade", async () => {
     const { out } = await inThisProcess(...words);
     const [advice, score] = out.trimEnd().split("\n\n").slice(-2);
     expect(advice).toMatch(/^ {2}✗ coordinator committed .*\n[\s\S]*replay:/);
-    expect(score).toMatch(/^ {2}✓ .*\n {2}✗ .*\n {2}\d+ of 100 points.*\n {2}Your progress: Step 2 of 5: .*$/);
+    expect(score).toMatch(/^ {2}✓ .*\n {2}✗ .*\n {2}\d+ of 100 points.*\n {2}You're at step 2\.$/);
     expect(out.match(/coordinator committed without a Yes from p2/g)).toHaveLength(1);
     // Of six requirements that fail, this one needs neither a strange network nor a node that breaks the protocol.
     expect(out).toMatch(/Step 2 of 5: rule 1 is broken.* \(repeated-vote\)/);

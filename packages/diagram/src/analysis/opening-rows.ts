@@ -3,16 +3,20 @@ import type { Trace } from "@workbook/harness";
 import type { Row } from "../layout/rows.ts";
 import { omitPlainAssignments } from "../words/path-notes.ts";
 import { findLastTimers } from "./timers.ts";
+import { findStuckNodes } from "./verdict.ts";
 
 const maxOpeningRows = 3;
 
 /**
- * The events that the report points to, and then the others, each from last to first. After the first, an event counts
- * only if it ran a line of the learner's code that those before it in the list didn't.
+ * The events that the rule cites, those that leave a stuck node waiting, and then the others, each from last to first.
+ * After the first, an event counts only if it ran a line of the learner's code that those before it in the list didn't.
  */
 export function listOpeningRows(trace: Trace, rows: readonly Row[]): number[] {
   const { steps, violation } = trace;
-  const candidates = [...steps.keys(), ...findLastTimers(trace).keys(), ...(violation?.citedSteps ?? [])].reverse();
+  const [stuckNode] = findStuckNodes(trace);
+  const stuckStep = steps.findLastIndex(({ node, path }) => path && node === stuckNode);
+  const citedSteps = violation?.citedSteps ?? [];
+  const candidates = [...steps.keys(), stuckStep, ...findLastTimers(trace).keys(), ...citedSteps].reverse();
 
   const shownLines = new Set<string>();
   const openingRows = new Set<number>();

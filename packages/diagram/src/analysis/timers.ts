@@ -3,7 +3,7 @@ import type { NodeId, Trace } from "@workbook/harness";
 import { crashesIn } from "../layout/run-index.ts";
 import { printable } from "../printable.ts";
 import { isProvided } from "./roles.ts";
-import { findNodesAtFault, isStuck } from "./verdict.ts";
+import { findStuckNodes } from "./verdict.ts";
 
 interface TimerHistory {
   /** For each step, the timers that it sets or cancels. Cancelling one that isn't running changes nothing. */
@@ -48,12 +48,12 @@ export function followTimers({ steps, labels }: Trace): TimerHistory {
 /** The steps that leave a stuck node without a timer, each with the words that say so. */
 export function findLastTimers(trace: Trace): ReadonlyMap<number, string> {
   // A run whose beginning is missing may have timers that we can't see.
-  if (!trace.violation || !isStuck(trace.violation) || trace.omittedEvents) return new Map();
+  if (trace.omittedEvents) return new Map();
 
-  const stuckNodes = findNodesAtFault(trace);
+  const stuckNodes = findStuckNodes(trace);
   const lastTimers = [...followTimers(trace).lastTimers];
   // If the verdict names none of the learner's nodes and all is quiet, any that uses timers may be the one that waits.
-  const mayBeAnyNode = stuckNodes.length === 0 && trace.violation.data?.["reason"] === "quiet";
+  const mayBeAnyNode = stuckNodes.length === 0 && trace.violation?.data?.["reason"] === "quiet";
   const usesTimers = (node: NodeId) =>
     trace.steps.some((step) => step.node === node && step.effects.some(({ kind }) => kind === "setTimer"));
   const isWaiting = (node: NodeId) =>

@@ -22,6 +22,11 @@ export function findNodesAtFault(trace: Trace): NodeId[] {
   return isStuck(violation) || ownNodes.length === 1 ? ownNodes : [];
 }
 
+/** The nodes at fault, if the run hangs. */
+export function findStuckNodes(trace: Trace): NodeId[] {
+  return trace.violation && isStuck(trace.violation) ? findNodesAtFault(trace) : [];
+}
+
 /** True for a liveness failure, which no single step causes. */
 export function isStuck(violation: TraceViolation): boolean {
   return classifyViolation(violation) === "stuck";

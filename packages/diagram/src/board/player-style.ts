@@ -53,9 +53,9 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .path :is(.header,.return){margin-top:3px}
 .path .return::before{content:"↩";position:absolute;left:29px;font-size:12px;line-height:18px;color:var(--soft)}
 .path .header code,.path .cut small{font-weight:700}
-.further{margin-top:6px;border-top:1px solid var(--line)}
-.further button{min-height:24px;padding:0 6px;font-size:13px;color:var(--ink);background:none;text-decoration:underline var(--edge);text-underline-offset:3px;outline-offset:-2px}
-.further .path{margin-top:0}
+.other-event{margin-top:6px;border-top:1px solid var(--line)}
+.other-event button{min-height:24px;padding:0 6px;font-size:13px;color:var(--ink);background:none;text-decoration:underline var(--edge);text-underline-offset:3px;outline-offset:-2px}
+.other-event .path{margin-top:0}
 ol.effects{padding-left:20px}
 ul{list-style:none}
 ul.changes{margin-top:6px;color:var(--soft)}
@@ -74,7 +74,7 @@ summary{cursor:pointer;color:var(--soft)}
 .pane :is(.acts,.remarks,.broken),.bare :is(.tables,.beside){display:none}
 .pane .beside{max-height:96px;padding:0 12px 8px;overflow:auto;outline-offset:-3px}
 .pane:not(.bare){--limit:calc(var(--room) - 96px)}
-@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.path,.further,.further+.title,.details>.printed){display:none}.pane details{margin-top:6px}}
+@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.path,.other-event,.other-event+.title,.details>.printed){display:none}.pane details{margin-top:6px}}
 @container (max-width:480px){.beside{padding:8px 12px 12px}.sentence{margin-top:6px;font-size:15px}}
 @container (min-width:900px){
 .pane .stage{--limit:var(--room)}
@@ -87,10 +87,10 @@ summary{cursor:pointer;color:var(--soft)}
 .bare.shows-path .frame{--whole:var(--room,min(80vh,680px));display:flex;flex-direction:column;max-height:var(--whole)}
 .bare.shows-path .stage{flex:none;--limit:calc(var(--whole) - clamp(96px,var(--whole) - 70px - var(--rows)*17px,min(var(--whole)*.5,var(--path-lines)*24px)))}
 .bare.shows-path .beside{display:block;max-height:none;padding:0;border:0}
-.bare.shows-path .details>:is(.path,.further){display:block;margin-top:4px}
+.bare.shows-path .details>:is(.path,.other-event){display:block;margin-top:4px}
 .bare.shows-path .header:not(.ran){flex-wrap:nowrap;white-space:nowrap}
 .bare.shows-path .header:not(.ran) code{white-space:pre;overflow:hidden;text-overflow:ellipsis}
-.bare.shows-path :is(.legend,.details>:not(.path,.further)){display:none}
+.bare.shows-path :is(.legend,.details>:not(.path,.other-event)){display:none}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}
 `;

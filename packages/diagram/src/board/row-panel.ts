@@ -67,7 +67,7 @@ export class RowPanel {
     const subject = otherLanes.length > 0 ? "the nodes" : itemAt(run.lanes, lane).title;
     const preposition = itemAt(run.rows, row).number === undefined ? "At" : "In";
 
-    const section = html("div", { class: "further" }, this.details);
+    const section = html("div", { class: "other-event" }, this.details);
     html("button", { type: "button" }, section, `${preposition} ${nameRow(run, row)}, ${subject} ran:`).onclick =
       () => {
         // The button is about to go, and the arrow keys need the focus to stay in the player.
@@ -98,7 +98,7 @@ function nameRow({ rows }: NarratedRun, row: number): string {
 
 /** In a panel that has only code, a long path opens at its end, where the effects usually are, above the next title. */
 function revealEndOfPath(panel: HTMLElement): void {
-  const end = panel.querySelector(".further button") ?? panel.querySelector(".path");
+  const end = panel.querySelector(".other-event button") ?? panel.querySelector(".path");
   if (!end || !panel.closest(".bare")) return;
   panel.scrollTop += end.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom;
 }

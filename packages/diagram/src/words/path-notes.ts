@@ -33,7 +33,10 @@ export function describePath(trace: Trace, steps: readonly number[]): NotedLine[
   const pathOf = (step: number) => trace.steps[step]?.path ?? [];
   const onlyAssigns = steps.every((step) => omitPlainAssignments(pathOf(step)).length === 0);
 
-  for (const step of steps) {
+  // Of the nodes that start together, one that the verdict names comes first.
+  const isNamed = (step: number) => trace.violation?.nodes?.includes(trace.steps[step]?.node ?? "");
+
+  for (const step of new Set([...steps.filter(isNamed), ...steps])) {
     const visited = new Set<string>();
     for (const pathLine of onlyAssigns ? pathOf(step) : omitPlainAssignments(pathOf(step))) {
       const { file, line, text, effects, startsFunction = false, isReturn = false, isCut = false } = pathLine;

@@ -12,7 +12,7 @@ import {
   Run,
   type RunOptions,
 } from "@workbook/harness";
-import type { PropertyFailure } from "@workbook/harness/internal";
+import { itemAt, type PropertyFailure } from "@workbook/harness/internal";
 
 type Write = Extract<Observed, { readonly kind: "write" }>;
 
@@ -37,10 +37,19 @@ export async function nameUnforcedRecord(failure: PropertyFailure, run: Run, set
   const crashSteps = run.steps.flatMap(({ choice }, step) => (isCrash(choice) ? [step] : []));
   for (const [index, step] of crashSteps.entries()) {
     const lost = lostByCrash[index] ?? [];
-    if (!lost[0]) continue;
+    if (lost.length === 0) continue;
 
-    const rerun = await rerunWithSurvivors(run, setup, step, lost.length);
-    if (rerun === "diverges" || holds(rerun.observed)) return attribute(failure, lost[0], "lost");
+    const outcomeWith = async (count: number) => {
+      const rerun = await rerunWithSurvivors(run, setup, step, count);
+      return rerun instanceof Run ? holds(rerun.observed) : rerun.divergence;
+    };
+    const outcome = await outcomeWith(lost.length);
+    if (outcome === false) continue;
+
+    // A crash keeps a prefix of the log. The record that matters ends the shortest one that does as well as the whole.
+    let count = 1;
+    while (count < lost.length && (await outcomeWith(count)) !== outcome) count++;
+    return attribute(failure, itemAt(lost, count - 1), "lost");
   }
   return failure;
 }
@@ -92,11 +101,12 @@ function isCrash(choice: Choice): boolean {
 }
 
 /** Repeats a run in which more records survive the crash at one step. It diverges when some node acts differently. */
-async function rerunWithSurvivors(run: Run, setup: Setup, crashStep: number, count: number): Promise<Run | "diverges"> {
+async function rerunWithSurvivors(run: Run, setup: Setup, crashStep: number, count: number): Promise<Run | { readonly divergence: string }> {
   const rerun = new Run(setup);
   for (const [step, { choice, effects }] of run.steps.entries()) {
     const repeated = await rerun.perform(step === crashStep ? addSurvivors(choice, count) : choice);
-    if (canonical(repeated.effects as Plain) !== canonical(effects as Plain)) return "diverges";
+    const newEffects = canonical(repeated.effects as Plain);
+    if (newEffects !== canonical(effects as Plain)) return { divergence: `${step}: ${newEffects}` };
   }
   return rerun;
 }

@@ -1,6 +1,6 @@
 /**
  * Lays out a failure for a window: always its run, the lines of one event, its verdict and its rule, and the rest of
- * the report as far as there's room.
+ * the report as far as there's room. Further events get the lines that are left.
  */
 import { CompactRun, type FittedRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";

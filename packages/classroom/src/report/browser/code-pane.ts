@@ -1,5 +1,5 @@
 /** Marks lines in the student's code. Every text that comes from a run is set as text, never as HTML. */
-import { findTab, reveal } from "./tabs.ts";
+import { findTab, isShown, reveal } from "./tabs.ts";
 
 export interface LineMark {
   /** Such as `shop.ts:18`. */
@@ -14,6 +14,7 @@ export interface LineMark {
 export function markLines(panes: Element, marks: readonly LineMark[]): number {
   for (const marked of panes.querySelectorAll("[data-mark]")) marked.removeAttribute("data-mark");
   for (const note of panes.querySelectorAll(".code small")) note.remove();
+  showOpenEdit(panes);
 
   const lines = marks.flatMap(({ place, note, kind }) => {
     const line = findLine(panes, place);
@@ -28,6 +29,20 @@ export function markLines(panes: Element, marks: readonly LineMark[]): number {
 
   scrollToLines(lines);
   return lines.length;
+}
+
+/** Strikes out the lines that the open answer of an oral check has edited, and puts their new text below them. */
+function showOpenEdit(panes: Element): void {
+  for (const inserted of panes.querySelectorAll(".code ins")) inserted.remove();
+  for (const deleted of panes.querySelectorAll(".code del")) deleted.replaceWith(...deleted.childNodes);
+
+  const answer = [...panes.querySelectorAll<HTMLElement>("[data-edit][open]")].find(isShown);
+  const editedLines: Record<string, string> = JSON.parse(answer?.dataset["edit"] ?? "{}");
+  for (const [place, text] of Object.entries(editedLines)) {
+    const line = findLine(panes, place);
+    line?.append(createElement("del", ...line.childNodes));
+    if (text.trim() !== "") line?.append(createElement("ins", text));
+  }
 }
 
 /** Scrolls a file to its marked lines when its tab opens. That can't be done earlier, while it's hidden. */

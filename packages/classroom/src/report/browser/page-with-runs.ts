@@ -13,6 +13,7 @@ for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
 
   const update = () => {
     const hasOpened = isShown(frame) && !wasShown;
+    if (wasShown && !isShown(frame)) clearClosedAnswer(frame);
     wasShown = isShown(frame);
     if (wasShown && frame.closest(".pane")) frame.style.setProperty("--room", `${frame.clientHeight}px`);
     if (!hasOpened) return;
@@ -30,6 +31,12 @@ for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
 for (const call of document.querySelectorAll(".call")) {
   const panes = call.closest(".panes");
   if (panes) new ResizeObserver(() => isShown(call) && showEvent(panes, readRun(call), 0)).observe(call);
+}
+
+/** An oral check's answer shows edited code, so the student's own has to come back, unless another run takes over. */
+function clearClosedAnswer(frame: HTMLElement): void {
+  const panes = frame.closest("[data-edit]")?.closest(".panes");
+  if (panes && ![...panes.querySelectorAll(".run")].some(isShown)) markLines(panes, []);
 }
 
 function readRun(element: Element): NarratedRun {

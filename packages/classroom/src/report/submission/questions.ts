@@ -1,6 +1,7 @@
 /** Renders the tab of an oral check. Its answers are folded on a screen, and on sheets of their own in print. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { applyEdit } from "../../questions/edits.ts";
 import { maxQuestions, type Question, type Sheet } from "../../questions/find-questions.ts";
 import type { Cause } from "../causes.ts";
 import { renderCodeSpans, renderMarkdown } from "../markup.ts";
@@ -16,7 +17,7 @@ export function createQuestionsTab(task: string, sheet: Sheet, causes: readonly 
   const { outcome, questions } = sheet;
   const items = questions.map(
     (question, index) => html`<section><h3>Question ${index + 1}</h3>${renderQuestion(question)}
-<details name="answer"><summary>Answer: one such run</summary>${renderAnswer(question, view)}</details></section>`,
+<details name="answer" data-edit="${JSON.stringify(listEditedLines(question))}"><summary>Answer: one such run</summary>${renderAnswer(question, view)}</details></section>`,
   );
   const printedAnswers = questions.map(
     (question, index) =>
@@ -66,6 +67,14 @@ function renderQuestion({ edit, source, guarantee, answer }: Question): Html {
 <b>${renderCodeSpans(guarantee)}</b> Describe a run that breaks it.</p>
 <pre>${before.join("\n")}<del>${removed}</del>${insert && html`<ins>${insert}</ins>`}${after.join("\n")}</pre>
 <p class="muted">These nodes are enough: ${answer.run?.nodes.join(", ")}.</p>`;
+}
+
+/** The new text of each line that the edit changes, by its location. An edit never moves a line. */
+function listEditedLines({ edit, source }: Question): Record<string, string> {
+  const originalLines = source.split("\n");
+  const editedLines = [...applyEdit(source, edit).split("\n").entries()];
+  const changed = editedLines.filter(([index, text]) => text !== originalLines[index]);
+  return Object.fromEntries(changed.map(([index, text]) => [`${edit.file}:${index + 1}`, text]));
 }
 
 function renderAnswer({ answer }: Question, view: View): Html {

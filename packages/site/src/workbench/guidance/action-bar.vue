@@ -55,9 +55,15 @@ const standing = computed((): { text: string; kind?: "passes" | "fails" } | unde
   if (isOutdated.value) return { text: "Changed since the last grade" };
   if (results.isSolved.value) return { text: "All requirements pass", kind: "passes" };
   if (viewedStep.value?.isPassed) return { text: `Step ${step} passes`, kind: "passes" };
-  return failure.value?.record.status === "not-started"
-    ? { text: `Step ${step} has a todo left` }
-    : { text: `Step ${step} doesn't pass yet`, kind: "fails" };
+
+  // The failure on screen may belong to an earlier step than the one that is open.
+  const { id = "", status } = failure.value?.record ?? {};
+  const ownStep = bench.exercise.steps.findIndex(({ requirements }) => Object.hasOwn(requirements, id)) + 1;
+  const stepToFix = Math.min(step, ownStep || step);
+  if (status === "not-started") return { text: `Step ${stepToFix} has a todo left` };
+
+  const hasPassedBefore = results.brokenSteps.value.includes(stepToFix);
+  return { text: `Step ${stepToFix} ${hasPassedBefore ? "no longer passes" : "doesn't pass yet"}`, kind: "fails" };
 });
 </script>
 

@@ -11,7 +11,7 @@ import type { Workbench } from "../workbench.ts";
 const { bench, failure } = defineProps<{ bench: Workbench; failure: RequirementResult }>();
 defineEmits<{ go: [place: SourceLocation] }>();
 const { experiment, isGrading } = bench;
-const { explanation, feedback, stepsAhead, reached, brokenSteps } = bench.results;
+const { explanation, feedback, stepsAhead, brokenSteps } = bench.results;
 /** Says why the failure of a later step is shown. */
 const aside = computed(() => {
   const { next, failure: own } = feedback.value ?? {};
@@ -38,7 +38,7 @@ const causes = computed(() => {
       </p>
     </template>
     <template v-if="!experiment">
-      <p v-if="!isGrading && brokenSteps.length > 0" class="aside">You're at step {{ reached }}. {{ feedback?.position?.warning }}</p>
+      <p v-if="!isGrading && brokenSteps.length > 0" class="aside">{{ feedback?.position?.warning }}</p>
       <p v-if="stepsAhead" class="aside">This belongs to step {{ stepsAhead.own }}, and step {{ stepsAhead.current }} doesn't pass yet. Start there.</p>
       <p v-if="aside" class="aside">{{ aside }}</p>
     </template>

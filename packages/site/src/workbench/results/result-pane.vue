@@ -5,7 +5,6 @@ import type { SourceLocation } from "../editor/source-locations.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import RunBoard from "../runs/run-board.vue";
 import RunView from "../runs/run-view.vue";
-import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
 import FailureReport from "./failure-report.vue";
 import PassedStep from "./passed-step.vue";
@@ -56,7 +55,7 @@ watch([() => failure.value?.record.id, isPassed], () => pane.value?.scrollTo(0, 
       <p v-else-if="panes && stage === 'none'" class="report waiting">Grade your code. If the checker finds a run that breaks it, you'll see that run here.</p>
       <RunBoard v-if="token || isRetrying" :key="boardKey" :run="bench.run" :is-grading="isRetrying">
         <p v-if="news" class="news-of-run" role="status">{{ news }}</p>
-        <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the check: <MessageText :text="failure.record.title" /></p>
+        <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the requirement <code>{{ failure.record.id }}</code></p>
       </RunBoard>
       <RunView v-else-if="ending" :shown="ending"><p>This run is too long to replay, so here is its end.</p></RunView>
     </template>

@@ -1,0 +1,97 @@
+/** Which events' lines a report shows, and what it says about a stuck node's timers. */
+import type { Choice, Context, Trace, TraceViolation } from "@workbook/harness";
+import { expect, it } from "vitest";
+import { narrateRun } from "../src/board/narrated-run.ts";
+import { CompactRun } from "../src/compact/fit.ts";
+import { record } from "./support/record.ts";
+
+const fire = (node: string): Choice => ({ kind: "timer", node, name: "retry", early: false });
+const rearm = (ctx: Context) => ctx.setTimer("retry", 10);
+const hang = { kind: "stuck", nodes: ["a"] } as const;
+
+/** Both nodes start with a timer, and `b` always sets it again. */
+function play(choices: readonly Choice[], details: Partial<TraceViolation>, onTimer = rearm): Promise<Trace> {
+  const createNode = (handle: typeof rearm) => (ctx: Context) => ({
+    onStart: () => (ctx.restarted ? undefined : rearm(ctx)),
+    onTimer: () => handle(ctx),
+  });
+  const violation = { property: "any", sentence: "it fails", step: choices.length + 1, ...details };
+  return record({ a: createNode(onTimer), b: createNode(rearm) }, choices, { violation });
+}
+
+/** Gives each step the lines with these numbers. */
+function withPaths(trace: Trace, paths: readonly number[][], source: readonly string[] = []): Trace {
+  const toLine = (line: number) => {
+    const text = source[line - 1] ?? `line${line}();`;
+    return { file: "node.ts", line, text, ran: !text.endsWith("{"), startsFunction: text.endsWith("{") };
+  };
+  return { ...trace, steps: trace.steps.map((step, index) => ({ ...step, path: paths[index]?.map(toLine) })) };
+}
+
+async function playFiveEvents(details: Partial<TraceViolation> = {}): Promise<Trace> {
+  return withPaths(await play([..."aabbb"].map(fire), details), [[1], [1], [2], [3], [4], [5], [5]]);
+}
+
+it.each([
+  ["the newest events that ran a new line", {}, [5, 3, 2]],
+  ["a cited event first", { citedSteps: [2] }, [1, 5, 3]],
+  ["a stuck node's last event first", hang, [2, 5, 3]],
+])("shows %s", async (_, details, rows) => {
+  const { openingRow, furtherRows = [] } = narrateRun(await playFiveEvents(details));
+  expect([openingRow, ...furtherRows]).toEqual(rows);
+});
+
+it("further events take only spare lines, and go when the reader selects another", async () => {
+  const run = new CompactRun(await playFiveEvents());
+  const listTitles = (height: number) => run.draw(80, height).lines.filter((line) => line.startsWith("In event"));
+
+  expect(listTitles(40)).toMatchInlineSnapshot(`
+    [
+      "In event 5, b ran the lines with ▌. The bug may be elsewhere.",
+      "In event 3, b ran the lines with ▌.",
+      "In event 2, a ran the lines with ▌.",
+    ]
+  `);
+  expect(listTitles(8)).toHaveLength(1);
+
+  run.moveSelection(-1);
+  expect(listTitles(40)).toHaveLength(1);
+});
+
+it.each([
+  ["leaves out a constructor that only copies its parameters", [1, 2, 4, 5], [4, 5]],
+  ["keeps a constructor's other lines", [1, 2, 3], [1, 3]],
+  ["keeps a constructor if nothing else ran", [1, 2], [1, 2]],
+])("a path %s", async (_, lines, expected) => {
+  const source = ["constructor(ctx) {", "this.ctx = ctx;", "this.vote = true;", "onStart() {", "this.vote = vote;"];
+  const { told } = narrateRun(withPaths(await play([], {}), [lines], source));
+  expect(told[0]?.path?.map(({ line }) => line)).toEqual(expected);
+});
+
+function cancel(ctx: Context): void {
+  rearm(ctx);
+  ctx.cancelTimer("retry");
+}
+
+const restart: Choice[] = [
+  { kind: "crash", node: "a", survivors: 0 },
+  { kind: "restart", node: "a" },
+];
+
+it.each([
+  ["sets no new timer", [fire("a")], () => {}],
+  ["cancels its last timer (retry)", [fire("a")], cancel],
+  ["sets no timer", restart, rearm],
+])("a board and a folded run show where a stuck node %s", async (text, choices, onTimer) => {
+  const trace = await play([...choices, ...Array<Choice>(20).fill(fire("b"))], hang, onTimer);
+
+  expect(narrateRun(trace).rows[choices.length]?.summary?.actions).toEqual([text]);
+  expect(new CompactRun(trace).draw(80, 7).lines.join("\n")).toContain(text);
+});
+
+it.each([
+  ["still has a timer", hang, rearm],
+  ["isn't stuck", { ...hang, nodes: ["b"] }, cancel],
+])("says nothing about a node that %s", async (_, details, onTimer) => {
+  expect(narrateRun(await play([fire("a")], details, onTimer)).rows[1]?.summary?.actions).toBeUndefined();
+});
