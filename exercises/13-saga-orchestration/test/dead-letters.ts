@@ -198,7 +198,8 @@ export function everyPoisonedSagaIsLeft(dealt: Deal): Goal {
     (all) => unreported(all) === undefined,
     (all) => ({
       code: "dead-letter-missing",
-      sentence: `the orchestrator never sends a dead letter for ${unreported(all)}`, data: { saga: unreported(all) ?? "" },
+      sentence: `the orchestrator never sends a dead letter for ${unreported(all)}`,
+      data: { saga: unreported(all) ?? "" },
       nodes: ["orchestrator"],
     }),
   );

@@ -126,18 +126,21 @@ export function allAreTold(kind: typeof sometimes, sagas: number): Goal {
       if (hasLetter)
         return {
           code: "not-reported-as-dead",
-          sentence: `the orchestrator sends a dead letter for ${saga}, but never reports it as dead`, data: { saga },
+          sentence: `the orchestrator sends a dead letter for ${saga}, but never reports it as dead`,
+          data: { saga },
           nodes: ["orchestrator"],
         };
       if (status === "dead")
         return {
           code: "dead-letter-missing",
-          sentence: `the orchestrator reports ${saga} as dead, but never sends its dead letter`, data: { saga },
+          sentence: `the orchestrator reports ${saga} as dead, but never sends its dead letter`,
+          data: { saga },
           nodes: ["orchestrator"],
         };
       return {
         code: "saga-stalled",
-        sentence: `the orchestrator never finishes ${saga}, whose status stays ${status}`, data: { saga },
+        sentence: `the orchestrator never finishes ${saga}, whose status stays ${status}`,
+        data: { saga },
         nodes: ["orchestrator"],
       };
     },

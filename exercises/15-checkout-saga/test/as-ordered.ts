@@ -135,7 +135,8 @@ export const reasonsAreGiven: Always = always(
   ({ invented }) =>
     invented && {
       code: "invented-reason",
-      sentence: `order ${invented.order} was reported as "${invented.reason}", but no service gave that reason for it`, data: { order: invented.order },
+      sentence: `order ${invented.order} was reported as "${invented.reason}", but no service gave that reason for it`,
+      data: { order: invented.order },
       subjects: [],
     },
 );

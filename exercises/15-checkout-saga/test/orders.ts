@@ -98,15 +98,22 @@ function diagnoseLeftover({ all }: Orders): Diagnosis | undefined {
   if (leftover.reserved < 0)
     return {
       code: "released-too-much",
-      sentence: `the inventory released an item that order ${order} did not hold`, data: { order },
+      sentence: `the inventory released an item that order ${order} did not hold`,
+      data: { order },
       nodes: [],
     };
   if (leftover.cents < 0)
-    return { code: "refunded-too-much", sentence: `payment refunded more than order ${order} paid`, data: { order }, nodes: [] };
+    return {
+      code: "refunded-too-much",
+      sentence: `payment refunded more than order ${order} paid`,
+      data: { order },
+      nodes: [],
+    };
   if (leftover.shipped > 0)
     return {
       code: "ledgers-differ",
-      sentence: `order ${order} is shipped, but its reservations and charges never match its parcel`, data: { order },
+      sentence: `order ${order} is shipped, but its reservations and charges never match its parcel`,
+      data: { order },
       nodes: [],
     };
 
@@ -116,7 +123,8 @@ function diagnoseLeftover({ all }: Orders): Diagnosis | undefined {
   ];
   return {
     code: "compensation-missing",
-    sentence: `order ${order} never ships, and ${omissions.filter(Boolean).join(" and ")}`, data: { order },
+    sentence: `order ${order} never ships, and ${omissions.filter(Boolean).join(" and ")}`,
+    data: { order },
     nodes: [],
   };
 }
@@ -218,7 +226,8 @@ export function endsAreAmong(possible: readonly ("completed" | Reason)[]): Alway
     const allowed = possible.map((end) => `"${end}"`).join(" or ");
     return {
       code: "false-reason",
-      sentence: `the customer of order ${order} was told "${outcome}", but it should be ${allowed}`, data: { order },
+      sentence: `the customer of order ${order} was told "${outcome}", but it should be ${allowed}`,
+      data: { order },
       subjects: [],
     };
   });
@@ -234,12 +243,14 @@ export function ordersEnd(...expected: ("completed" | Reason)[]): Goal {
     if (reported === undefined)
       return {
         code: "end-unreported",
-        sentence: `the customer of order ${index + 1} never learns how it ended`, data: { order: index + 1 },
+        sentence: `the customer of order ${index + 1} never learns how it ended`,
+        data: { order: index + 1 },
         nodes: [],
       };
     return {
       code: "wrong-end",
-      sentence: `the customer of order ${index + 1} is told "${reported}", and never "${expected[index]}"`, data: { order: index + 1 },
+      sentence: `the customer of order ${index + 1} is told "${reported}", and never "${expected[index]}"`,
+      data: { order: index + 1 },
       nodes: [],
     };
   };
@@ -255,7 +266,12 @@ export function allAreTold(orders: number, nameOf = (index: number) => `${index 
   const missing = (all: Ends) => {
     const open = Array.from({ length: orders }, (_, index) => nameOf(index)).find((order) => !fieldOf(all, order));
     return (
-      open && { code: "end-unreported", sentence: `the customer of order ${open} never learns how it ended`, data: { order: open }, nodes: [] }
+      open && {
+        code: "end-unreported",
+        sentence: `the customer of order ${open} never learns how it ended`,
+        data: { order: open },
+        nodes: [],
+      }
     );
   };
   return eventually("a final status for every order", ends, (all) => fieldsOf(all).length === orders, missing);
@@ -311,7 +327,8 @@ export const begunOrdersEnd: Goal = eventually(
   (all) => undecided(all) === undefined,
   (all) => ({
     code: "order-stalled",
-    sentence: `the orchestrator never finishes order ${undecided(all)}: it is neither shipped nor rejected`, data: { order: undecided(all) ?? "" },
+    sentence: `the orchestrator never finishes order ${undecided(all)}: it is neither shipped nor rejected`,
+    data: { order: undecided(all) ?? "" },
     nodes: ["orchestrator"],
   }),
 );

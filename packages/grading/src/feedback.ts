@@ -352,7 +352,11 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
  * The requirement's step, unless it's hidden, and the broken rule. A step's title describes the lesson's own example,
  * and would read as a diagnosis of this run, so only a `todo` gets it.
  */
-function describeHeading({ steps }: Lesson, record: Graded, { rules, laterStep, verdictKey }: Diagnosis): string | undefined {
+function describeHeading(
+  { steps }: Lesson,
+  record: Graded,
+  { rules, laterStep, verdictKey }: Diagnosis,
+): string | undefined {
   if (failedToLoad(record)) return "Your code doesn't load";
   if (record.fault === "unfinished") return "The search doesn't finish";
 

@@ -78,12 +78,12 @@ export function toAnchor(heading: string, reader: "site" | "file"): string {
 }
 
 /**
- * For a terminal: drops bold type and the URLs of links, and joins the lines of each paragraph. Code stays as it is.
+ * For a terminal: drops emphasis and the URLs of links, and joins the lines of each paragraph. Code stays as it is.
  */
 export function toPlainText(markdown: string): string {
   const prose = maskCode(markdown);
-  const text = markdown.replace(/\*\*|\[([^\]]+)\]\([^)]+\)/g, (markup, label = "", offset) =>
-    prose[offset] === " " ? markup : label.replaceAll("**", ""),
+  const text = markdown.replace(/\*\*|\b_(?=\S)|(?<=\S)_\b|\[([^\]]+)\]\([^)]+\)/g, (markup, label = "", offset) =>
+    prose[offset] === " " ? markup : toPlainText(label),
   );
 
   const codeBlockOrSoftBreak = /(```.*?```)|(?<=\S)\n(?!\n| *(?:[-|]|\d+\.) |```) */gs;

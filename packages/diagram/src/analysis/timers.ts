@@ -37,9 +37,9 @@ export function followTimers({ steps, labels }: Trace): TimerHistory {
       }
     }
 
-    // A sleep or a call can wake a node too.
-    const waitsOtherwise = effects.some(({ kind }) => kind === "sleep" || kind === "call");
-    if (running.size > 0 || waitsOtherwise || crashesIn(step)) lastTimers.delete(node);
+    // A sleep or a call can wake a node too, and a node that decides has stopped waiting.
+    const needsNoTimer = effects.some(({ kind }) => kind === "sleep" || kind === "call" || kind === "decide");
+    if (running.size > 0 || needsNoTimer || crashesIn(step)) lastTimers.delete(node);
     return texts;
   });
   return { changes, lastTimers };

@@ -101,7 +101,12 @@ function isCrash(choice: Choice): boolean {
 }
 
 /** Repeats a run in which more records survive the crash at one step. It diverges when some node acts differently. */
-async function rerunWithSurvivors(run: Run, setup: Setup, crashStep: number, count: number): Promise<Run | { readonly divergence: string }> {
+async function rerunWithSurvivors(
+  run: Run,
+  setup: Setup,
+  crashStep: number,
+  count: number,
+): Promise<Run | { readonly divergence: string }> {
   const rerun = new Run(setup);
   for (const [step, { choice, effects }] of run.steps.entries()) {
     const repeated = await rerun.perform(step === crashStep ? addSurvivors(choice, count) : choice);
