@@ -82,11 +82,11 @@ describe("a diagram in text", () => {
           1  ├─────── prepare ──────►│                       │
              │                       □ writes voted yes      │
              │                       ├ vote yes → coordinator
-             │                       │ · cancels timer prepare
+             │                       │ · cancels its last timer (prepare)
           2  ├───────────────────────┼─────── prepare ──────►│
              │                       │                       □ writes voted yes
              │                       │                       ├ vote yes → coordinator
-             │                       │                       │ · cancels timer prepare
+             │            · cancels its last timer (prepare) │
           3  │◄───── vote yes ───────┤                       │
              ≡ prints “1 of 2 voted yes”                     │
              │ · yes: +p1            │                       │

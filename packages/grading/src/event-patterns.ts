@@ -73,7 +73,9 @@ export function findMatch(
 /** If a violation's data has `order: 7`, and the patterns have variables for `order`, one of those must be 7. */
 function agreesWith(data: NonNullable<Topic["data"]>, patterns: readonly Pattern[], bindings: Bindings): boolean {
   const conditions = patterns.flatMap((pattern) => pattern.conditions);
-  return Object.entries(data).every(([field, expected]) => {
+  // The checker adds its own `reason` to every hang, which has nothing to do with a message's.
+  const { reason: _whyStuck, ...fields } = data;
+  return Object.entries(fields).every(([field, expected]) => {
     const onField = conditions.filter(({ path, value }) => path.split(".").at(-1) === field && value.startsWith("$"));
     const values = onField.flatMap(({ value }) => bindings[value] ?? []);
     return values.length === 0 || values.includes(String(expected));

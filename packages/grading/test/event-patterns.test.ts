@@ -26,7 +26,7 @@ const run = {
     { choice: { kind: "drop" }, effects: [] },
     { choice: { kind: "timer", crash: {} }, node: "B", effects: [{ kind: "force", record: { type: "late" } }] },
     { choice: { kind: "restart" }, node: "B", effects: [], fields: "{ late: true }" },
-    { choice: { kind: "restart" }, node: "A", effects: [send({ type: "vote", tx: "T2" })], fields: "{}" },
+    { choice: { kind: "restart" }, node: "A", effects: [send({ type: "vote", tx: "T2", reason: "late" })], fields: "{}" },
   ],
 } as unknown as Trace;
 
@@ -70,6 +70,7 @@ it.each([
   ["A sends vote tx=$t", { data: { tx: "T1" } }, [2]],
   ["A sends vote tx=$t", { data: { tx: "T3" } }, undefined],
   ["A sends vote tx=$t; A sends vote tx=$u", { data: { tx: "T2" } }, [2, 7]],
+  ["A sends vote reason=$r", { data: { reason: "quiet" } }, [7]],
   ["$n restarts", { data: { tx: "T3" } }, [7]],
   ["$n restarts", { nodes: ["B"] }, [6]],
 ])("%s, for a violation about %j, matches in the steps %j", (patterns, topic, steps) => {
