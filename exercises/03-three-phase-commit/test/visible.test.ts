@@ -164,7 +164,15 @@ requirement(
     mutant: "commits-straight-after-the-votes",
     hint: "no-state-between",
   },
-  async ({ survey }) => {
+  async ({ explore, survey }) => {
+    // Code that never commits fails the survey too, but only this search has a run to show for it.
+    const unanimous = await explore(threePhaseCommit({ votes: ["yes", "yes"] }), {
+      network: "multiset",
+      faults: none,
+      sometimes: [somebody(sometimes, "commit")],
+    });
+    expect(unanimous).toHold();
+
     for (const participants of [2, 3]) {
       const clusters = assignments(participants).map((votes) => threePhaseCommit({ votes }));
       const result = await survey(clusters, {

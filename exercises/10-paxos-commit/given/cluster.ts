@@ -24,7 +24,10 @@ type ClusterParams = {
 };
 
 /** A leader with this name is down from the beginning, and never starts its ballots. */
-export const gone = "gone";
+export const gone = "l-down";
+
+/** Older replay tokens have another name for it. */
+const isGone = (id: NodeId) => id === gone || id === "gone";
 
 /** Resource managers rm1, rm2, …, where rm1 begins the commit; acceptors a1, a2, …; and the leaders of all ballots. */
 export const paxosCommit = defineCluster("paxos-commit", (params: ClusterParams, name) => {
@@ -44,7 +47,7 @@ export const paxosCommit = defineCluster("paxos-commit", (params: ClusterParams,
   for (const [index, id] of members.resourceManagers.entries())
     nodes[id] = (ctx) => new ResourceManager(ctx, members, votes[index]!);
   for (const id of acceptors) nodes[id] = (ctx) => new Acceptor(ctx, members);
-  for (const id of new Set(ballots)) nodes[id] = (ctx) => (id === gone ? new LostNode() : new Leader(ctx, members));
+  for (const id of new Set(ballots)) nodes[id] = (ctx) => (isGone(id) ? new LostNode() : new Leader(ctx, members));
   for (const id of lost) nodes[id] = () => new LostNode();
 
   const nodeCount = Object.keys(nodes).length;

@@ -118,7 +118,7 @@ requirement(
     points: 5,
     concept: "non-blocking commit",
     mutant: "waits-for-every-manager",
-    hint: "what-is-free",
+    hint: "every-instance",
   },
   async ({ explore }) => {
     for (const { crashed, survivor } of [

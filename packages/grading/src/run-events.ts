@@ -95,6 +95,9 @@ function describeEffect(effect: Step["effects"][number], history: NodeHistory): 
       return [{ verb: "decides", data: effect.decision }];
     case "emit":
       return [{ verb: "emits", data: effect.observation }];
+    case "setTimer":
+    case "sleep":
+      return [{ verb: "sets timer" }];
     case "write":
       history.unforced.push(effect.record);
       return [{ verb: "writes", data: effect.record }];

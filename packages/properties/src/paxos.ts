@@ -95,7 +95,7 @@ export function commitIsChosen(instances: readonly NodeId[], acceptors: number):
     if (!unfounded) return undefined;
     return {
       code: "commit-not-chosen",
-      sentence: `${unfounded.node} committed, but no majority of the acceptors had accepted "prepared" for ${unfounded.instance}`,
+      sentence: `${unfounded.node} committed, but no majority of the acceptors had accepted "prepared" for ${unfounded.instance} in one ballot`,
       subjects: [unfounded.node],
     };
   });

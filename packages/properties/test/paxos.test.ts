@@ -31,7 +31,7 @@ it("nobody commits before every instance has chosen prepared", () => {
   const first = accepts("a1", 0, prepared);
   const second = accepts("a2", 0, { rm1: "prepared" });
   expect(violationOf(property, [], [first, second, commits])).toBe(
-    'l0 committed, but no majority of the acceptors had accepted "prepared" for rm2',
+    'l0 committed, but no majority of the acceptors had accepted "prepared" for rm2 in one ballot',
   );
   expect(violationOf(property, [], [first, second, accepts("a3", 0, { rm2: "prepared" }), commits])).toBeUndefined();
   expect(violationOf(property, [], [first, second, accepts("a3", 1, { rm2: "prepared" }), commits])).toMatch(
