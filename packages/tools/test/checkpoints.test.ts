@@ -1,6 +1,7 @@
 /** The checkpoint test finds each way in which a step can fail a learner. */
 import { expect, it } from "vitest";
 import { findStepProblems, type StepEvidence } from "../src/checkpoints/check.ts";
+import { findReportProblems, type NextReport } from "../src/checkpoints/next-report.ts";
 import { measureStep } from "../src/checkpoints/step-size.ts";
 
 const grade = (...passedIds: string[]) =>
@@ -43,6 +44,21 @@ it.each<[string, Partial<StepEvidence>, string[]]>([
   ],
 ])("%s", (_, change, problems) => {
   expect(findStepProblems({ ...goodStep, ...change })).toEqual(problems);
+});
+
+const goodReport = { requirement: "b", hasHint: true, openingFiles: ["kept.ts", "changed.ts"] };
+
+it.each<[string, NextReport, string[]]>([
+  ["asks for the step's todo", { todo: "2: now" }, []],
+  ["asks for a later todo", { todo: "3: later" }, ["leaves that todo in place"]],
+  ["has a hint and the step's file", goodReport, []],
+  ["has no hint", { ...goodReport, hasHint: false }, ["offers no hint"]],
+  ["opens on another file", { ...goodReport, openingFiles: ["kept.ts"] }, ["opens on kept.ts"]],
+  ["has no run", { ...goodReport, openingFiles: [] }, ["opens on no code"]],
+])("a report that %s", (_, report, problems) => {
+  const before = { "changed.ts": 'todo("2: now");', "kept.ts": 'todo("3: later");' };
+  const after = { ...before, "changed.ts": "run();" };
+  expect(findReportProblems(report, before, after)).toEqual(problems.map((text) => expect.stringContaining(text)));
 });
 
 it("a step's size counts the code that the learner writes", () => {

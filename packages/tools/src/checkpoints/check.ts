@@ -1,16 +1,18 @@
 /**
  * A checkpoint is the code as it stands after one step of a lesson. This test grades each one, to check that a learner
- * who does what a step says moves forward by exactly one step.
+ * who does what a step says moves forward by exactly one step, and then gets a report that helps with the next.
  */
 import { type RequirementRecord, readExercise } from "@workbook/grading";
 import { type Files, readCheckpoints, writeFiles } from "@workbook/grading/checkpoints";
-import { versionOf } from "@workbook/grading/course";
+import { readLesson, versionOf } from "@workbook/grading/course";
+import { createFeedback, findStage } from "@workbook/grading/feedback";
 import { type CheckResult, inReportOrder, runRequirements } from "@workbook/grading/run";
 import { sum } from "@workbook/grading-core";
 import { findStepOnPage } from "@workbook/site/testing/shown-step";
 import { findShownSteps } from "@workbook/workbook/internal/checkpoints/shown-steps";
 import { toResult } from "../cli/tally.ts";
 import { withTempDir } from "../cli/temp-dir.ts";
+import { findReportProblems, type NextReport, readReport } from "./next-report.ts";
 import { describeSize, isSmallStep, measureStep, type StepSize, stepLimits } from "./step-size.ts";
 
 type Verdict = Pick<RequirementRecord, "id" | "status" | "points" | "message" | "visibility">;
@@ -20,6 +22,8 @@ export interface CheckpointGrade {
   readonly records: readonly Verdict[];
   /** The step that each front end shows; `undefined` if it shows none. */
   readonly shownSteps: Readonly<Record<string, number | undefined>>;
+  /** The report for the next step. Only a strict exercise is held to it. */
+  readonly report?: NextReport | undefined;
 }
 
 /** Everything that the test knows about one step. */
@@ -38,13 +42,16 @@ export async function checkCheckpoints(root: string, id: string, onlyStep?: numb
   const checkpoints = readCheckpoints(root, id, onlyStep);
   const promises = (readExercise(root, id).steps ?? []).map(({ requirements }) => Object.keys(requirements));
   const results: CheckResult[] = [];
-  let before = onlyStep ? (await gradeCheckpoint(root, id, checkpoints[onlyStep - 1]!)).records : [];
+  let before = onlyStep ? (await gradeCheckpoint(root, id, checkpoints[onlyStep - 1]!, onlyStep)).records : [];
   for (let step = onlyStep ?? 0; step < checkpoints.length; step++) {
     const files = checkpoints[step]!;
-    const after = await gradeCheckpoint(root, id, files);
+    const after = await gradeCheckpoint(root, id, files, step + 1);
     const size = measureStep(checkpoints[step - 1] ?? files, files);
     const name = `${id}, ${step === 0 ? "the starter" : `checkpoint ${step}`}: ${countPoints(after.records)} points`;
-    results.push(toResult(name, findStepProblems({ step, promises, size, before, after })));
+    const problems = findStepProblems({ step, promises, size, before, after });
+    const nextFiles = checkpoints[step + 1];
+    if (after.report && nextFiles) problems.push(...findReportProblems(after.report, files, nextFiles));
+    results.push(toResult(name, problems));
     before = after.records;
   }
   const count = checkpoints.length - 1;
@@ -79,17 +86,23 @@ export function findStepProblems({ step, promises, size, before, after }: StepEv
   ];
 }
 
-function gradeCheckpoint(root: string, id: string, files: Files): Promise<CheckpointGrade> {
+function gradeCheckpoint(root: string, id: string, files: Files, nextStep: number): Promise<CheckpointGrade> {
   return withTempDir("checkpoint-", async (dir) => {
     writeFiles(dir, files);
     const target = { kind: "submission", dir } as const;
     const targets = { [id]: [{ target }] };
-    const run = await runRequirements({ root, version: versionOf(root), executor: "in-process", targets });
+    const settings = { root, version: versionOf(root), executor: "in-process", targets } as const;
+    const run = await runRequirements(settings);
     if (run.errors.length > 0) throw new Error(run.errors.join("\n"));
     // Ignore any personal tests that the maintainer has added to the exercise. They're the ones worth no points.
     const records = inReportOrder(run.records.filter(({ outOf }) => outOf > 0));
-    const stepOnPage = findStepOnPage(readExercise(root, id).steps ?? [], records);
-    return { records, shownSteps: { ...findShownSteps(id, records, target), "the page": stepOnPage } };
+    const { steps = [], strict } = readExercise(root, id);
+    const shownSteps = { ...findShownSteps(id, records, target), "the page": findStepOnPage(steps, records) };
+    if (!strict) return { records, shownSteps };
+
+    const reachedRecords = records.filter((record) => findStage(steps, record) <= nextStep);
+    const feedback = createFeedback(readLesson(root, id), reachedRecords);
+    return { records, shownSteps, report: await readReport(feedback, settings) };
   });
 }
 
