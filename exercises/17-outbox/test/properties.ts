@@ -33,7 +33,12 @@ export function allTakeEffect(rows: readonly Row[]): OutboxProperties {
   const monitor = effectsOf(rows);
   const invariant = (name: RuleViolation["of"]) => always(name, monitor, ({ breach }) => breach?.of === name && breach);
   const diagnose = ({ due: [row] }: Effects) =>
-    row && { code: "row-lost", sentence: `the consumer never applies ${describeRow(row)}`, nodes: ["consumer"] };
+    row && {
+      code: "row-lost",
+      sentence: `the consumer never applies ${describeRow(row)}`,
+      data: { id: row.id },
+      nodes: ["consumer"],
+    };
   return {
     always: [invariant("only committed rows"), invariant("each effect once"), invariant("the order of each key")],
     sometimes: [sometimes("all rows are applied", monitor, ({ due }) => due.length === 0)],
@@ -145,16 +150,18 @@ function isCleanedUp(rows: readonly Row[]): Goal {
   };
 
   const diagnose = ({ table, slot, readsTable, readsSlot }: Leftovers) => {
-    if (readsTable && table.length > 0)
+    if (readsTable && table[0] !== undefined)
       return {
         code: "row-not-deleted",
         sentence: `the relay never deletes row ${table[0]} from the table`,
+        data: { id: table[0] },
         nodes: ["relay"],
       };
-    if (readsSlot && slot.length > 0)
+    if (readsSlot && slot[0] !== undefined)
       return {
         code: "slot-not-advanced",
         sentence: `the relay never advances the slot past row ${slot[0]}`,
+        data: { id: slot[0] },
         nodes: ["relay"],
       };
     return undefined;

@@ -26,7 +26,12 @@ const run = {
     { choice: { kind: "drop" }, effects: [] },
     { choice: { kind: "timer", crash: {} }, node: "B", effects: [{ kind: "force", record: { type: "late" } }] },
     { choice: { kind: "restart" }, node: "B", effects: [], fields: "{ late: true }" },
-    { choice: { kind: "restart" }, node: "A", effects: [send({ type: "vote", tx: "T2", reason: "late" })], fields: "{}" },
+    {
+      choice: { kind: "restart" },
+      node: "A",
+      effects: [send({ type: "vote", tx: "T2", reason: "late" })],
+      fields: "{}",
+    },
   ],
 } as unknown as Trace;
 
