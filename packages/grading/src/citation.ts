@@ -82,16 +82,16 @@ export function cite(outline: Outline, failure: Failure): Citation {
   const row = status === "not-started" ? undefined : findRow(citations, failure);
   if (!row) return isCodeError ? { rules: [] } : { rules: ownRules, hint: failure.hint || undefined };
 
+  const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
   if (row.rules.length === 0) {
     // A title may state a safety property too, which a hang doesn't break.
     const statement = run?.violation?.kind === "stuck" ? `every run eventually leads to "${property}"` : title;
     const fallback = isCodeError ? undefined : toSentence(statement);
-    return { rules: [], guarantee: findGuarantee(outline, property) ?? fallback };
+    return { rules: [], hint, guarantee: findGuarantee(outline, property) ?? fallback };
   }
 
   const citedOwnRules = ownRules.filter((rule) => row.rules.includes(rule));
   const rules = [...new Set([...citedOwnRules, ...row.rules])].slice(0, 2);
-  const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
   const ownStep = steps.findIndex(({ requirements }) => id in requirements) + 1;
   const laterStep = row.step && row.step > ownStep ? row.step : undefined;
   return { rules, hint, laterStep, ...(row.quote && { quotes: { [String(row.rules[0])]: row.quote } }) };
@@ -105,7 +105,7 @@ export function cite(outline: Outline, failure: Failure): Citation {
 export function markCitedSteps({ citations = [] }: Outline, run: Trace, id = ""): Trace {
   if (!run.violation) return run;
   const row = findRow(citations, { id, run });
-  if (!row?.events || row.rules.length === 0) return run;
+  if (!row?.events || (row.rules.length === 0 && !row.hints)) return run;
 
   const { length } = run.steps;
   const { loopFrom = length } = run.violation;

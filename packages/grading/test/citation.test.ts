@@ -82,6 +82,18 @@ describe("a citation", () => {
     expect(citeRun({ hint: "own", property: "unlisted" })).toEqual({ rules: [], guarantee: "Nothing is lost." });
   });
 
+  it("offers a row's hint even if the row has no rule", () => {
+    const outline = { steps, citations: [{ rules: [], hints: ["replying"], properties: ["*"] }] };
+    expect(citeRun({ outline })).toEqual({ rules: [], hint: "replying", guarantee: "Nothing is lost." });
+  });
+
+  it("counts a sleep as setting a timer", () => {
+    const outline = { citations: [{ rules: [1], properties: ["*"], events: ["never c sets timer"] }] };
+    expect(citeRun({ outline }, [abort]).rules).toEqual([1]);
+    expect(citeRun({ outline }, [{ kind: "setTimer", name: "retry", ms: 1 }]).rules).toEqual([]);
+    expect(citeRun({ outline }, [{ kind: "sleep", sleep: 1, ms: 1 }]).rules).toEqual([]);
+  });
+
   it("states a guarantee in the exercise's own words", () => {
     const outline = { ...withEvidenceOnly, guarantees: { "one leader": "There is one leader." } };
     expect(citeRun({ hint: "own", property: "one leader", outline }).guarantee).toBe("There is one leader.");
