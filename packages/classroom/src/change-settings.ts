@@ -79,6 +79,14 @@ export function changeSettings(folder: ClassFolder, change: SettingsChange): voi
   });
 }
 
+/** Sets an extension that was valid when it was given, even if the class's deadline has moved past it since. */
+export function setExtension(folder: ClassFolder, task: string, student: string, due: string): void {
+  editSettings(folder, (tasks) => {
+    const key = findTaskKey(folder, tasks, task) ?? task;
+    return [[["tasks", key, "extensions", findExtensionKey(folder, tasks[key], student)], due]];
+  });
+}
+
 function restoreTask(folder: ClassFolder, id: string): void {
   const removed = readHistory(folder).removedTasks[id];
   if (!removed) return;

@@ -26,6 +26,7 @@ import {
 } from "@workbook/intake/internal";
 import { ZipFile } from "yazl";
 import { storedHome } from "./collect-downloads.ts";
+import { logDecision } from "./decisions.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { sha256 } from "./grade/results.ts";
 import { abbreviateTask, copyDownload, findArrival } from "./store-download.ts";
@@ -107,7 +108,14 @@ export function withdrawEmailedWork(folder: ClassFolder, student: string, task?:
   updateHistory(folder, ({ downloads }) => {
     downloads[email.key] = { ...downloads[email.key]!, covers: { tasks: [], students: [] }, isWithdrawn: true };
   });
+  logEmail(folder, "withdraw", email.path, own);
   return basename(email.path);
+}
+
+/** Logs a decision for each of a student's tasks that the emailed work is an attempt at. */
+function logEmail(folder: ClassFolder, kind: "email" | "withdraw", path: string, own: readonly CollectedSubmission[]) {
+  for (const { student, task } of own.filter((one) => listAttempts(one).some(createSourceTest(path))))
+    logDecision(folder, { student, task, kind, value: basename(path) });
 }
 
 /**
@@ -121,11 +129,17 @@ function packWithoutDates(files: readonly string[]): Promise<Buffer> {
   return buffer(zip.outputStream);
 }
 
-/** @throws Error with the collector's reasons, if the stored work hasn't become an attempt */
-export function requireCollected(folder: ClassFolder, path: string, student: string): void {
+/**
+ * Logs that the stored work has become an attempt.
+ * @throws Error with the collector's reasons, if it hasn't
+ */
+export function confirmCollected(folder: ClassFolder, path: string, student: string): void {
   const submissions = readData(folder.collected, collectionSchema).submissions.filter((one) => one.student === student);
   const attempts = submissions.filter(({ status }) => status === "collected").flatMap(listAttempts);
-  if (attempts.some(createSourceTest(path))) return;
+  if (attempts.some(createSourceTest(path))) {
+    logEmail(folder, "email", path, submissions);
+    return;
+  }
 
   const source = realpathSync(path).replace(realpathSync(folder.downloads), storedHome);
   const reasons = new Set(

@@ -25,6 +25,7 @@ import {
   writeData,
 } from "@workbook/intake/internal";
 import { removeExtensions } from "./change-settings.ts";
+import { readDecisions } from "./decisions.ts";
 import { listExported, writeExports } from "./exports/tables.ts";
 import { gradebookSchema, readOverrides } from "./grade/gradebook.ts";
 import { graderHash } from "./grade/grader-hash.ts";
@@ -59,7 +60,6 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   const submissions = collection?.submissions.filter(isOther) ?? [];
   const inactive = collection?.inactive?.filter(isOther);
   const attempts = [...(collection?.submissions ?? []), ...(collection?.inactive ?? [])].flatMap(listAttempts);
-  const overrides = readOverrides(folder.overrides).filter(isOther);
 
   // Keep the results behind other students' published grades, and those that their next grading would reuse.
   const reusedKeys = listReusedKeys(root, [...submissions, ...(inactive ?? [])], readNotes(folder).filter(isOther));
@@ -73,9 +73,8 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
     plan(folder.published, "earlier grades", () => removeFromPublished(folder, student)),
     plan(folder.gradebook, "grades", (file) => writeData(file, { ...gradebook, grades })),
     plan(folder.collected, "what was collected", (file) => writeData(file, { ...collection, submissions, inactive })),
-    plan(folder.overrides, "manual grades", (file) =>
-      saveFile(file, overrides.map((one) => `${JSON.stringify(one)}\n`).join("")),
-    ),
+    planLog(folder.overrides, "manual grades", readOverrides(folder.overrides).filter(isOther)),
+    planLog(folder.decisions, "decisions", readDecisions(folder).filter(isOther)),
     plan(folder.notes, "comments and notes", () => removeNotes(folder, student)),
     ...listArrivals(folder)
       .filter(({ path }) => existsSync(path))
@@ -104,6 +103,10 @@ function replaceExports({ dir, exports, gradebook, roster }: ClassFolder): void 
 
 function plan(path: string, what: string, change = (file: string) => rmSync(file, { recursive: true })): Forgetting[] {
   return existsSync(path) ? [{ what: `${path}: ${what}`, carryOut: () => change(path) }] : [];
+}
+
+function planLog(file: string, what: string, remaining: readonly object[]): Forgetting[] {
+  return plan(file, what, () => saveFile(file, remaining.map((entry) => `${JSON.stringify(entry)}\n`).join("")));
 }
 
 function removeFromHistory(folder: ClassFolder, student: string): void {

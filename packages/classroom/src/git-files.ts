@@ -1,18 +1,32 @@
 /** Lets two copies of a class merge in Git. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type ClassFolder, saveFile } from "@workbook/intake/internal";
+import { type ClassFolder, describeConflict, saveFile } from "@workbook/intake/internal";
 
-const rules = {
-  ".gitignore": ["/.local/", "/report/", "/exports/", "/grading.lock"],
-  ".gitattributes": ["overrides.jsonl merge=union"],
-} as const;
+/** A group of rules is added unless the file has its first one. */
+const rules = [
+  [".gitignore", ["/.local/", "/report/", "/exports/", "/grading.lock"]],
+  [".gitattributes", ["overrides.jsonl merge=union"]],
+  [".gitattributes", ["decisions.jsonl merge=union"]],
+] as const;
 
 /** Adds the rules once, after any of the instructor's own. */
 export function writeGitFiles({ dir }: ClassFolder): void {
-  for (const [name, lines] of Object.entries(rules)) {
+  for (const [name, lines] of rules) {
     const path = join(dir, name);
     const text = existsSync(path) ? `${readFileSync(path, "utf8").trimEnd()}\n` : "";
     if (!text.includes(lines[0])) saveFile(path, `${text}${lines.join("\n")}\n`);
   }
+}
+
+/** @throws Error that names all of the class's records with conflict markers, so that one round resolves them */
+export function requireMerged(folder: ClassFolder): void {
+  const files = new Set([...Object.values(folder), ...rules.map(([name]) => join(folder.dir, name))]);
+  const conflicts = [...files].flatMap((file) => {
+    const isFile = typeof file === "string" && existsSync(file) && statSync(file).isFile();
+    return (isFile && describeConflict(file, readFileSync(file, "utf8"))) || [];
+  });
+
+  const next = "Then run npm run class, and commit. Of two decisions on one grade, it applies the later one.";
+  if (conflicts.length > 0) throw new Error([...conflicts, next].join("\n"));
 }

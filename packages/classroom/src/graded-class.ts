@@ -15,7 +15,14 @@ import {
   settingsFor,
 } from "@workbook/intake/internal";
 import { listExcused } from "./exports/excused.ts";
-import { countedPoints, type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
+import {
+  countedPoints,
+  type Grade,
+  type Gradebook,
+  gradebookSchema,
+  type Override,
+  readOverrides,
+} from "./grade/gradebook.ts";
 import {
   computeLateness,
   createLookup,
@@ -44,7 +51,9 @@ export function readClass(dir: string, unpublished?: Gradebook) {
   const submissionOf = createLookup(collection.submissions);
   const isOld = memoize((one: Grade) => isResubmitted(one, submissionOf(one.student, one.task), gradebook.grader));
 
-  const grades = gradebook.grades.map((grade) => {
+  const lastOverrideOf = createLookup(readOverrides(folder.overrides));
+  const grades = gradebook.grades.map((stored) => {
+    const grade = withLastOverride(stored, lastOverrideOf(stored.student, stored.task));
     const latest = submissionOf(grade.student, grade.task);
     const hash = grade.attempt?.hash ?? (isOld(grade) ? undefined : latest?.hash);
     return latest && hash !== undefined ? withLateness(grade, latest, hash, settings) : grade;
@@ -88,6 +97,12 @@ function shareEqualPaths({ records }: Result): void {
   const intern = memoize((json: string) => JSON.parse(json));
   for (const step of records.flatMap(({ run }) => run?.steps ?? []))
     if (step.path) Object.assign(step, intern(JSON.stringify({ code: step.code, path: step.path })));
+}
+
+/** After a Git merge, the stored gradebook may know the manual grades of only one side. */
+function withLastOverride(grade: Grade, last: Override | undefined): Grade {
+  const override = last?.points === null ? undefined : last;
+  return !last || override?.at === grade.override?.at ? grade : withFinalPoints(grade, override);
 }
 
 /**

@@ -26,7 +26,9 @@ import {
 import { DateTime } from "luxon";
 import { hasBecomeStricter } from "./compat/unrecorded-editions.ts";
 import { recoverGrades } from "./compat/unrecorded-grades.ts";
-import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
+import { listConcurrentDecisions } from "./decisions.ts";
+import { excusedMark } from "./exports/excused.ts";
+import type { FilledCell, FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { describeLoadFailure } from "./exports/results-files.ts";
 import { fillKeptTables } from "./exports/uploads.ts";
 import type { Grade } from "./grade/gradebook.ts";
@@ -35,7 +37,7 @@ import { type ClassData, listGradeStandings } from "./graded-class.ts";
 import { type Fall, findFall, isKept } from "./grader-changes.ts";
 import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "./notes.ts";
 import { indexCells, listReplacedEdits } from "./platform-edits.ts";
-import { readPublished } from "./published.ts";
+import { type PublishedGrade, readPublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { countedAttempt, readCountedFiles } from "./report/attempts.ts";
 import { createCopyDetector } from "./report/copies.ts";
@@ -70,7 +72,6 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
 
   const studentIssues = standings.flatMap((one) => {
     const { student, task, grade } = one;
-    const note = data.noteFor(student, task);
     const fall = findFall(grade, data);
 
     const reasons = [
@@ -86,14 +87,32 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
     if (original) reasons.push({ code: "copy", ...original, hash: countedAttempt(one.submission!, grade).hash });
 
     const allReasons = [...(grade.override ? [] : checkRefusal(one)), ...reasons].map(stripDownloadPaths);
-    return allReasons.flatMap((reason) => (isAccepted(note, reason) ? [] : { student, task, reason }));
+    return allReasons.map((reason) => ({ student, task, reason }));
   });
 
-  return [...studentIssues, ...listUnmatched(data)].map(({ reason, ...who }) => ({
-    ...who,
-    ...describeReason(reason, formatClassPath(data)),
-    reason,
-  }));
+  const open = [
+    ...listConcurrentDecisions(classFolder(data.dir)).filter(({ student, task }) => data.gradeOf(student, task)),
+    ...data.gradebook.grades.flatMap((grade) =>
+      checkExcuse(grade, data, cellsOf(grade.student, grade.task), recordOf(grade.student, grade.task)),
+    ),
+    ...studentIssues,
+  ].filter(({ student, task, reason }) => !isAccepted(data.noteFor(student, task), reason));
+  const classPath = formatClassPath(data);
+  return [...open, ...listUnmatched(data)].map((issue) => ({ ...issue, ...describeReason(issue.reason, classPath) }));
+}
+
+/** No upload overwrites an excuse, so an excused student's points don't reach the platform. */
+function checkExcuse(grade: Grade, data: ClassData, cells: readonly FilledCell[], record: PublishedGrade | undefined) {
+  const { student, task, final: points, override } = grade;
+  const texts = cells.map(({ before }) => before.trim());
+  const mark = data.excuseFor(student, task)?.mark ?? texts.find((text) => excusedMark.test(text));
+  // Whoever excuses a student after the grader's points were published means to drop them.
+  const wereDropped = data.excuseFor(student, task) && record?.values.some((value) => value.points === points);
+  const hasPointsToLose = override !== undefined || (points > 0 && !wereDropped);
+  if (mark === undefined || !hasPointsToLose) return [];
+
+  const reason: Reason = { code: "excused-with-points", points, mark, ...(override && { at: override.at }) };
+  return [{ student, task, reason }];
 }
 
 /** Lists only the grades that a changed grader has lowered. */

@@ -66,12 +66,18 @@ export function acceptUnmatched(folder: ClassFolder, sources: readonly string[])
   if (sources.length > 0) writeData(folder.notes, { ...readNotesFile(folder), acceptedUnmatched });
 }
 
-export function listManualTimes(note: Note | undefined) {
+function listManualTimes(note: Note | undefined) {
   return [note?.otherTimes ?? [], note?.handedIn ?? []].flat();
 }
 
 export function findManualTime(note: Note | undefined, hash: string): string | undefined {
   return listManualTimes(note).find((time) => time.hash === hash)?.at;
+}
+
+/** Sets the submission time of one attempt. An empty string removes it. */
+export function withManualTime(note: Note, hash: string, at: string): Note {
+  const otherTimes = listManualTimes(note).filter((time) => time.hash !== hash);
+  return { ...note, handedIn: at ? { at, hash } : undefined, otherTimes: otherTimes[0] && otherTimes };
 }
 
 export function changeOf(note: Note | undefined): Reason | undefined {

@@ -4,8 +4,9 @@
  */
 
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { lastOf } from "@workbook/harness/internal";
-import { type ClassFolder, readData, writeData } from "@workbook/intake";
+import { type ClassFolder, filesBelow, hashFile, readData, writeData } from "@workbook/intake/internal";
 import { recoverGrades } from "./compat/unrecorded-grades.ts";
 import { recordDeadlines } from "./download-times.ts";
 import { fillKeptTables, fillTables } from "./exports/uploads.ts";
@@ -57,12 +58,31 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
   writeData(folder.gradebook, current.gradebook);
 
   const report = writeReport(root, folder.dir);
+  const oldTables = hashTables(folder);
   const tables = await fillTables(folder);
   const data = readClass(folder.dir);
   const look = lookAt(data);
 
   if (revision.decided) updateNotes(folder, [{ ...revision.decided, change: undefined, changeReason: undefined }]);
-  return { ...tables, report, data, look };
+
+  // A pull brings grades that a colleague has published already, so only this copy's tables show that they're new.
+  const hasNewTable = [...oldTables].some(([file, hash]) => hashFile(file) !== hash);
+  const listsChange = look.some(({ reason }) => changeCodes.has(reason.code));
+  return { ...tables, report, data, look, showsChange: hasNewTable || listsChange || hasNewPoints(record, current) };
+}
+
+const changeCodes = new Set<Reason["code"]>(["changed", "changed-earlier", "now-zero", "decisions-met"]);
+
+function hashTables({ exports }: ClassFolder): Map<string, string> {
+  const files = filesBelow(exports).flatMap((path) => (path.endsWith(".csv") ? join(exports, path) : []));
+  return new Map(files.map((file) => [file, hashFile(file)]));
+}
+
+function hasNewPoints(record: readonly PublishedGrade[], current: ClassData): boolean {
+  const recordOf = createLookup(record);
+  return listGradeStandings(current).some(
+    (one) => exportedPoints(one) !== (recordOf(one.student, one.task)?.values.at(-1)?.points ?? undefined),
+  );
 }
 
 /**
@@ -94,7 +114,10 @@ export function completeRecords(folder: ClassFolder): void {
 export function isOutdated(folder: ClassFolder, revised?: Gradebook): boolean {
   const published = readData(folder.gradebook, gradebookSchema);
   const current = readClass(folder.dir, revised ?? published);
-  const notes = noteChanges(readGradeRecord(folder, published, current), published, current);
+  const record = readGradeRecord(folder, published, current);
+  if (revised && hasNewPoints(record, current)) return true;
+
+  const notes = noteChanges(record, published, current);
   return notes.some(({ changeReason }) => changeReason && changeReason.code !== "new-work-after-override");
 }
 

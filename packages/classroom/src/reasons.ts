@@ -38,6 +38,9 @@ type EditionLoss = { requirements: readonly string[]; detail: string };
  */
 type LowerBound = { days: number; absent?: { on: string; days: number } };
 
+/** An entry of the log of decisions. */
+type Decided = { at: string; by: string; kind: string; value: string };
+
 /** The public solution that a submission matches. */
 export interface Original {
   /** The variant's name. Absent for the reference. */
@@ -92,6 +95,15 @@ const texts = {
   "new-work-after-override": () => [
     "a new submission arrived after you set the grade manually, and your grade still counts",
     checkPage,
+  ],
+  "decisions-met": ({ decisions }: { decisions: readonly Decided[] }) => [
+    `decisions from different copies met in a Git merge: ${decisions.map(describeDecision).join(", then ")}`,
+    "the later one of each kind counts, and manual points outrank the rest; if that's wrong, decide again",
+  ],
+  /** `at` is the time of a manual grade, so that accepting one doesn't hide the next. */
+  "excused-with-points": ({ points, mark, at }: { points: number; mark: string; at?: string }) => [
+    `is excused on the platform (${mark}), so the upload leaves out the ${plural(points, "point")} ${at ? "given manually" : "that the submission earns"}`,
+    "to let the points count, remove the excuse there, and pass a new download of the table",
   ],
   "group-differs": ({ points }: { points: readonly number[] }) => [
     `the group has different grades for one file: ${points.join(", ")}`,
@@ -174,6 +186,14 @@ function describeChange({ from, to, by, isRemoved, detail, requirements }: Chang
     `falls${amount} ${change}${losses}: ${cause}`,
     `to keep the earlier grades: npm run class -- ${classPath} --keep-grades`,
   ];
+}
+
+function describeDecision({ at, by, kind, value }: Decided): string {
+  const phrases: Readonly<Record<string, string>> = {
+    email: `emailed work ${value}`,
+    "keep-grades": value ? "--keep-grades" : "--no-keep-grades",
+  };
+  return `${phrases[kind] ?? `--${kind} "${value}"`} (${by}, ${at.slice(0, 10)} ${at.slice(11, 16)} UTC)`;
 }
 
 function describeCopy(original: Original & { hash: string }): Text {

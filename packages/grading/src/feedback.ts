@@ -35,6 +35,7 @@ import {
 } from "./position.ts";
 
 export { type CauseLine, formatCauseLine, listCauseLines, slipLabel } from "./cause-lines.ts";
+export { findGuarantee } from "./guarantees.ts";
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
 export { describeProof, summarizeProof } from "./proof.ts";

@@ -31,6 +31,8 @@ export function classFolder(dir: string) {
     gradebook: join(dir, "gradebook.json"),
     /** Manual overrides, as an append-only log. */
     overrides: join(dir, "overrides.jsonl"),
+    /** Who decided what about a grade, and when, as an append-only log. */
+    decisions: join(dir, "decisions.jsonl"),
     /** The instructor's comments on clusters, which are groups of submissions that fail in the same way. */
     comments: join(dir, "comments.json"),
     /** Notes on individual grades: comments, submission times and changes. */

@@ -16,6 +16,7 @@ export { type Arrival, findEditTime, listArrivals, readHistory, updateHistory, w
 export * from "./index.ts";
 export { memoize, unique } from "./lists.ts";
 export { describeForStudent, describeProblem, type Problem, type ProblemCode, toMessage } from "./problems/problem.ts";
+export { describeConflict, requireNoConflict } from "./read/conflict-markers.ts";
 export { isParticipant } from "./read/student-id.ts";
 export { listColumns } from "./read/table.ts";
 export { findTaskById, shortNameOf } from "./read/task-name.ts";

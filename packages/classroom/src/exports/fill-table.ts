@@ -77,10 +77,17 @@ export interface ReturnedTable {
   readonly absent: readonly string[];
   /** Each student's number and name in Moodle's worksheet or in Canvas. */
   readonly participants?: ReadonlyMap<string, { readonly number: string; readonly name: string }>;
+  /** Present if the download is so old that importing this copy may undo edits on the platform. */
+  readonly warning?: string;
 }
 
 /** A table before it is written. Its `file` is a name below the folder of exports. */
-export type FilledTable = ReturnedTable & { readonly bytes: Buffer; readonly cells: readonly FilledCell[] };
+export type FilledTable = ReturnedTable & {
+  /** The path of the download. */
+  readonly source: string;
+  readonly bytes: Buffer;
+  readonly cells: readonly FilledCell[];
+};
 
 /** An empty cell has the text "", however the platform writes it. */
 export interface FilledCell extends Change {
@@ -199,7 +206,8 @@ function fillColumns(
   const cells = filled.flatMap((column) => column.cells);
   const matchedIds = new Set(students.values());
   const absent = data.students.map(({ id }) => id).filter((id) => !matchedIds.has(id));
-  return { columns, cells, withoutColumn: data.tasks.filter((task) => !columnByTask.has(task)), absent };
+  const withoutColumn = data.tasks.filter((task) => !columnByTask.has(task));
+  return { source: table.file, columns, cells, withoutColumn, absent };
 }
 
 function fillColumn(

@@ -1,9 +1,10 @@
 /** Writes the files that an instructor uploads: downloaded tables with grades filled in, and feedback archives. */
 
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { findRoot } from "@workbook/grading";
+import { plural } from "@workbook/harness/internal";
 import {
   type ClassFolder,
   classFolder,
@@ -12,14 +13,16 @@ import {
   hashFile,
   platforms,
   saveFile,
+  zoneOf,
 } from "@workbook/intake/internal";
+import { DateTime } from "luxon";
 import { ZipFile } from "yazl";
 import { isNewerThanLastRun } from "../compat/unrecorded-grades.ts";
 import { type ClassData, getStanding, readClass, type Standing } from "../graded-class.ts";
 import { readPublished, updatePublished } from "../published.ts";
 import { findClusters } from "../report/clusters.ts";
 import { studentPage } from "../report/submission/student-page.ts";
-import { downloadsOf } from "../store-download.ts";
+import { downloadsOf, findArrival } from "../store-download.ts";
 import { type GradebookKind, gradebookKinds, readDownloaded } from "./downloaded-table.ts";
 import {
   type FilledTable,
@@ -53,7 +56,7 @@ export async function fillTables(folder: ClassFolder) {
   for (const file of oldUploads) rmSync(file);
 
   const { filled, problems } = fillKeptTables(data);
-  const tables = writeTables(dir, filled);
+  const tables = writeTables(data, filled);
   const gradedTasks = new Set(data.gradebook.grades.flatMap(({ task, status }) => (status === "graded" ? task : [])));
   for (const task of tables.length > 0 ? gradedTasks : [])
     if (!tables.some(({ columns }) => columns.some((one) => one.task === task)))
@@ -143,7 +146,8 @@ export function returnToGradebook(
   gradebook: string,
   options: ReturnOptions = {},
 ): ReturnedTable {
-  return writeTables(dir, [fillGradebook(readClass(dir), platform, gradebook, options)])[0]!;
+  const data = readClass(dir);
+  return writeTables(data, [fillGradebook(data, platform, gradebook, options)])[0]!;
 }
 
 /**
@@ -169,22 +173,39 @@ export function returnToMoodle(
     return task === undefined || !data.tasks.includes(task) || hasTaskPrefix ? arg : `${task}=${arg}`;
   });
 
-  return writeTables(dir, [
+  return writeTables(data, [
     ...gradebooks.map((file) => fillGradebook(data, "moodle", file, options)),
     ...parseTaskArgs(data.tasks, args).map(([task, file]) => fillWorksheet(data, task, file, options.tell)),
   ]);
 }
 
-function writeTables(dir: string, tables: readonly FilledTable[]): ReturnedTable[] {
-  const folder = classFolder(dir);
-  return tables.map(({ file: name, bytes, cells: _, ...table }, index) => {
+function writeTables(data: ClassData, tables: readonly FilledTable[]): ReturnedTable[] {
+  const folder = classFolder(data.dir);
+  return tables.map(({ file: name, source, bytes, cells: _, ...table }, index) => {
     // Moodle writes a table for each group.
     const number = tables.slice(0, index + 1).filter(({ file }) => file === name).length;
     const file = join(folder.exports, number === 1 ? name : name.replace(/(?=\.csv$)/, `-${number}`));
     saveFile(file, bytes);
     updatePublished(folder, { tables: { ...readPublished(folder).tables, [basename(file)]: hashFile(file) } });
-    return { file, ...table };
+
+    const warning = describeAge(data, source);
+    return { file, ...table, ...(warning && { warning }) };
   });
+}
+
+/** Warns of a download that is at least a day old. An upload has all rows, and we can't see what was edited since. */
+function describeAge({ dir, settings }: ClassData, download: string): string | undefined {
+  const folder = classFolder(dir);
+  const stored = downloadsOf(folder).find(({ path }) => path === download) ?? findArrival(folder, download);
+  const time = DateTime.fromMillis(stored?.at ?? statSync(download).mtimeMs, { zone: zoneOf(settings) });
+  const days = Math.floor(-time.diffNow().as("days"));
+  if (days < 1) return undefined;
+
+  return (
+    `This file is based on your download of ${time.toISODate()}, which is ${plural(days, "day")} old. ` +
+    "Importing it would replace grades that were edited on the platform since. " +
+    "If there may be any, download the table again, and pass it to this command first."
+  );
 }
 
 /** An archive of feedback. */

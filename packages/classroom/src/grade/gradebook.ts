@@ -1,7 +1,7 @@
 /** The gradebook's schema, and manual overrides. Overrides form an append-only log, and each has a reason. */
-import { existsSync, readFileSync } from "node:fs";
-import { attemptNames, type Log, logToStderr, saveFile } from "@workbook/intake/internal";
+import { attemptNames, type Log, logToStderr } from "@workbook/intake/internal";
 import * as z from "zod";
+import { appendToLog, readLog } from "../log-file.ts";
 import { levelSchema } from "./results.ts";
 
 /** A manual override of a grade. */
@@ -93,21 +93,12 @@ export type Gradebook = z.infer<typeof gradebookSchema>;
  * @throws Error for a malformed line; the message gives its number
  */
 export function readOverrides(file: string): Override[] {
-  const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
-  return lines.flatMap((line, index) => {
-    try {
-      return line.trim() === "" ? [] : overrideSchema.parse(JSON.parse(line));
-    } catch (error) {
-      const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
-      throw new Error(`${file}:${index + 1} is not a valid override: ${why}`);
-    }
-  });
+  return readLog(file, overrideSchema, "override");
 }
 
-/** Appends an override. It rewrites the whole file atomically, because a torn last line would make it unreadable. */
+/** Appends an override, atomically. */
 export function addOverride(file: string, override: Override): void {
-  const existingText = existsSync(file) ? readFileSync(file, "utf8").replace(/([^\n])$/, "$1\n") : "";
-  saveFile(file, `${existingText}${JSON.stringify(overrideSchema.parse(override))}\n`);
+  appendToLog(file, overrideSchema.parse(override));
 }
 
 /** Finds the override in effect for a student and task: the last one, unless it is a revert. */

@@ -3,10 +3,10 @@
  * twice.
  */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
-import { namesAt, readData, saveFile } from "@workbook/intake/internal";
+import { logToStderr, namesAt, readData, saveFile } from "@workbook/intake/internal";
 import * as z from "zod";
 
 /** Levels of isolation, the strongest first. */
@@ -69,7 +69,18 @@ export class Results {
 
   /** The result of this key, if there is one. */
   get(key: string): Result | undefined {
-    return this.has(key) ? readData(this.fileOf(key), resultSchema) : undefined;
+    try {
+      return this.has(key) ? readData(this.fileOf(key), resultSchema) : undefined;
+    } catch (error) {
+      const result = (error as { code?: string }).code === "merge-conflict" && chooseSide(this.fileOf(key));
+      if (!result) throw error;
+
+      this.put(result);
+      logToStderr(
+        `Resolved the Git conflict in ${this.fileOf(key)}: both sides graded the same work. Commit the file.`,
+      );
+      return result;
+    }
   }
 
   /** True if this key has a verdict. A result without one must be regraded. */
@@ -85,4 +96,11 @@ export class Results {
   private fileOf(key: string): string {
     return join(this.folder, `${key}.json`);
   }
+}
+
+/** Two copies of a class that grade the same work write the same file, with other timings. Each side is one line. */
+function chooseSide(file: string): Result | undefined {
+  const lines = readFileSync(file, "utf8").match(/^\{.*\}$/gm) ?? [];
+  const sides = lines.flatMap((line) => resultSchema.safeParse(JSON.parse(line)).data ?? []);
+  return sides.find(({ verdict }) => verdict === "graded") ?? sides[0];
 }

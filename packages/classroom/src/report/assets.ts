@@ -18,12 +18,12 @@ const bundle = memoize((entry: string) => {
  * Bundles a script, with its hash for the page's Content Security Policy. The player for failing runs is large, so only
  * `page-with-runs.ts` includes it.
  */
-export const bundleScript = memoize((entry: "page.ts" | "page-with-runs.ts") => {
+export const bundleScript = memoize((entry: "page.ts" | "page-with-runs.ts" | "debrief.ts") => {
   const text = bundle(entry);
   return { text, hash: `sha256-${createHash("sha256").update(text).digest("base64")}` };
 });
 
 /** Bundles the CSS: the colors of the run player, and the pages' own rules. */
-export function bundleStyle(): string {
-  return runScript.style + bundle("style.css");
+export function bundleStyle(entry: "style.css" | "debrief.css"): string {
+  return runScript.style + bundle(entry);
 }

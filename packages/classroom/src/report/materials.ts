@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readMutants } from "@workbook/grading";
-import { readLesson, readQuestions } from "@workbook/grading/course";
+import { readExercise, readLesson, readQuestions } from "@workbook/grading/course";
 import { diagnose, type Graded, type Lesson } from "@workbook/grading/feedback";
 import { memoize, starterFolder } from "@workbook/intake/internal";
 import type { Report } from "./page.ts";
@@ -22,14 +22,22 @@ function readMaterials(root: string, task: string) {
   // A class can outlive an exercise, which then has no rules and no hints.
   const exists = existsSync(join(root, "exercises", task, "exercise.json"));
   const lesson: Lesson = exists ? readLesson(root, task) : { steps: [], rules: {}, hints: [] };
+  const mutants = tryReadMutants(root, task);
+  const questions = readQuestions(root, task);
 
   return {
+    title: exists ? readExercise(root, task).title : task,
     lesson,
     withDiagnosis: memoize((record: Graded) => addDiagnosis(lesson, record)),
     starter: readTexts(starterFolder(root, task)),
     reference: readReference(root, task),
     notes: renderNotes(root, task),
-    knownBugs: readKnownBugs(root, task),
+    mutants,
+    /** The mutants that come with a question to ask a student with that bug. */
+    knownBugs: mutants.flatMap((mutant) => {
+      const question = questions.get(mutant.name);
+      return question === undefined ? [] : { ...mutant, question };
+    }),
   };
 }
 
@@ -42,14 +50,10 @@ function addDiagnosis(lesson: Lesson, record: Graded): Graded {
   return { ...record, diagnosis: diagnose(lesson, { ...record, run }) };
 }
 
-/** Reads the mutants (buggy versions of the reference) that come with a question to ask a student with that bug. */
-function readKnownBugs(root: string, task: string) {
-  const questions = readQuestions(root, task);
+/** Reads the mutants, which are buggy versions of the reference. */
+function tryReadMutants(root: string, task: string) {
   try {
-    return readMutants(root, task).flatMap(({ name, mistake, fails, breaks }) => {
-      const question = questions.get(name);
-      return question === undefined ? [] : { mistake, fails, breaks, question };
-    });
+    return readMutants(root, task).map(({ name, mistake, fails, breaks }) => ({ name, mistake, fails, breaks }));
   } catch {
     // Mutants are patches, which may not fit a reference that an instructor has edited. That mustn't hold up grades.
     return [];

@@ -40,9 +40,14 @@ function renderValue(value: HtmlValue): string {
   return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** Renders a page around its body. Its policy forbids frames, external resources, and every script but its own. */
+/** Renders a page around its body. */
 export function renderPage(title: string, body: Html): string {
   const script = bundleScript(body.text.includes("<template>") ? "page-with-runs.ts" : "page.ts");
+  return renderFile(title, body, script, bundleStyle("style.css"));
+}
+
+/** The file's policy forbids frames, external resources, and every script but its own. */
+export function renderFile(title: string, body: Html, script: ReturnType<typeof bundleScript>, style: string): string {
   const allowed = `style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'`;
   const policy = `default-src 'none'; ${allowed}; base-uri 'none'; form-action 'none'`;
   return html`<!doctype html>
@@ -52,7 +57,7 @@ export function renderPage(title: string, body: Html): string {
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title>
-<style>${new Html(bundleStyle())}</style>
+<style>${new Html(style)}</style>
 </head>
 <body>
 ${body}

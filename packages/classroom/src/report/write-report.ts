@@ -1,4 +1,4 @@
-/** Writes a class's report: the class's page, and two pages for each student. */
+/** Writes a class's report: the class's page, a debrief for each task, and two pages for each student. */
 import { join } from "node:path";
 import { classFolder, writeFolder } from "@workbook/intake";
 import type { Gradebook } from "../grade/gradebook.ts";
@@ -8,13 +8,16 @@ import type { Sheet } from "../questions/find-questions.ts";
 import { classPage } from "./class/class-page.ts";
 import { summarizeTask } from "./class/summary.ts";
 import { findClusters } from "./clusters.ts";
+import { debriefPage } from "./debrief/debrief-page.ts";
+import { listTopics } from "./debrief/topics.ts";
+import { getMaterials } from "./materials.ts";
 import type { Report } from "./page.ts";
 import { similarityPage } from "./similarity.ts";
 import { studentPage } from "./submission/student-page.ts";
 
 /**
  * Writes the report in the class's folder: `index.html` and `instructor/` for the instructor, `students/` for the
- * students.
+ * students, and `debrief/` for the lecture hall.
  *
  * @param root the course's folder
  * @param dir the class's folder
@@ -44,6 +47,12 @@ function* renderPages(report: Report): Iterable<[path: string, text: string]> {
   const summaries = tasks.map((task) => summarizeTask(report, task));
   yield ["index.html", classPage(report, summaries, issues)];
   yield ["similarity.html", similarityPage(report.root, report.data)];
+
+  for (const summary of summaries.filter(({ misconceptions }) => misconceptions.length > 0)) {
+    const { title } = getMaterials(report, summary.task);
+    const total = summary.standings.filter(({ records }) => records.length > 0).length;
+    yield [`debrief/${summary.task}.html`, debriefPage(title, listTopics(report, summary), total)];
+  }
 
   const misconceptions = new Map(
     summaries.flatMap((task) => task.misconceptions).map(({ id, students }) => [id, students]),

@@ -7,6 +7,7 @@ type InputErrorCode =
   | "no-file"
   | "not-text"
   | "bad-encoding"
+  | "merge-conflict"
   | "unwritable"
   | "invalid-json"
   | "invalid-settings"

@@ -12,6 +12,7 @@ import { namesAt } from "../files.ts";
 import { memoize } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { codePages, type DecodedText, detectCodePage } from "./code-pages.ts";
+import { requireNoConflict } from "./conflict-markers.ts";
 
 /** Receives one message. */
 export type Log = (message: string) => void;
@@ -76,7 +77,10 @@ export function readMarkedText(file: string): DecodedText {
   const kind = magicNumbers.find(([start]) => beginning.toLowerCase().startsWith(start.toLowerCase()))?.[1];
   if (kind !== undefined)
     throw createInputError("not-text", `${file} is ${kind}, not a text file; open it and ${saveAdvice(file)}`);
-  return decode(file, bytes);
+
+  const decoded = decode(file, bytes);
+  requireNoConflict(file, decoded.text);
+  return decoded;
 }
 
 /** Converts text back to its original bytes. */

@@ -17,7 +17,7 @@ export function classPage(report: Report, summaries: readonly TaskSummary[], iss
     label: summary.task,
     isOpen: summary === latest,
     body: html`<h2 class="tab-title">${summary.task}</h2>${renderCharts(summary)}
-${renderMisconceptions(summary.misconceptions, report)}${renderHardest(summary, report)}`,
+${renderMisconceptions(summary, report)}${renderHardest(summary, report)}`,
   }));
 
   const links = html`<span class="muted">${plural(students.length, "student")},

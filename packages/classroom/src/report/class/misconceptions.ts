@@ -8,12 +8,13 @@ import type { Cluster } from "../clusters.ts";
 import { renderCodeSpans } from "../markup.ts";
 import { type Html, html, type Report, reviewLink, studentLinks } from "../page.ts";
 import { formatClassCommand, renderCommand, renderPanels, renderRun, renderTabBar } from "../widgets.ts";
-import type { Misconception } from "./summary.ts";
+import type { Misconception, TaskSummary } from "./summary.ts";
 
-export function renderMisconceptions(misconceptions: readonly Misconception[], report: Report): Html | false {
+export function renderMisconceptions({ task, misconceptions }: TaskSummary, report: Report): Html | false {
   return (
     misconceptions.length > 0 &&
     html`<h3>Misconceptions</h3>
+<p><a href="debrief/${task}.html"><b>Open the debrief</b></a> to show these in class, without names or grades.</p>
 <p class="muted">One bug can break several rules, so a student can be in several of these.</p>
 ${misconceptions.map((misconception) => renderMisconception(misconception, report))}`
   );

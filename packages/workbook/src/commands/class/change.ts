@@ -10,6 +10,14 @@ import { createPrinter, displayPath, formatLines } from "./messages.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import { publicationText } from "./summary.ts";
 
+export interface Change extends Revision {
+  /**
+   * What to say if publishing changes no grade either. Only `changeClass` knows that, so no command says it itself.
+   * @param hasEdits true if the settings or a student's files were changed
+   */
+  readonly describeNoChange?: ((hasEdits: boolean) => string) | undefined;
+}
+
 /**
  * @param record writes the change to the class's files; it returns `undefined` if nothing is to be published.
  * If it throws, the class is left as it was.
@@ -18,23 +26,26 @@ import { publicationText } from "./summary.ts";
 export async function changeClass(
   dir: string,
   options: { readonly json?: boolean },
-  record: (folder: ClassFolder) => Promise<Revision | undefined>,
+  record: (folder: ClassFolder) => Promise<Change | undefined>,
 ): Promise<Publication | undefined> {
   const classroom = await import("@workbook/classroom/internal");
   const folder = classroom.classFolder(resolve(dir));
+  const print = createPrinter(options);
+  classroom.requireMerged(folder);
   const unlock = classroom.lockClass(folder.dir);
-  let listEdits: ReturnType<typeof classroom.saveEditedSubmissions> = () => [];
+  let edits: ReturnType<ReturnType<typeof classroom.saveEditedSubmissions>> = [];
 
   try {
     const describeSettings = await watchSettings(folder);
     const rollBack = takeSnapshot(folder);
-    let revision: Revision | undefined;
+    let revision: Change | undefined;
     try {
       classroom.updateHistory(folder);
       classroom.completeRecords(folder);
+      for (const redo of classroom.planRedo(folder)) redo();
       const listSavedEdits = classroom.saveEditedSubmissions(folder);
       revision = await record(folder);
-      listEdits = listSavedEdits;
+      edits = listSavedEdits();
     } catch (error) {
       rollBack();
       throw error;
@@ -42,23 +53,28 @@ export async function changeClass(
 
     classroom.updateHistory(folder);
     classroom.writeGitFiles(folder);
-    createPrinter(options)(describeSettings());
+    const settingsText = describeSettings();
+    print(settingsText);
     const hasGrades = revision?.gradebook !== undefined || existsSync(folder.gradebook);
     if (!revision || !hasGrades) return undefined;
 
     const publication = await classroom.publishClass(root, folder, revision);
+    const hasEdits = settingsText !== "" || edits.length > 0;
+    if (revision.describeNoChange && !publication.showsChange) print(revision.describeNoChange(hasEdits));
     if (!options.json) process.stdout.write(await publicationText(publication));
     return publication;
   } finally {
     unlock();
-    for (const edit of listEdits()) createPrinter(options)(editText(edit.task, edit.copy, edit.student));
+    for (const edit of edits) print(editText(edit.task, edit.copy, edit.student));
   }
 }
 
-/** For commands that only read a class: publishes first if a file was edited, so that all tables agree. */
+/** For commands that only read a class: publishes first if a file was edited or merged, so that all tables agree. */
 export async function publishEdits(dir: string): Promise<void> {
-  const { classFolder, isOutdated } = await import("@workbook/classroom/internal");
-  if (isOutdated(classFolder(resolve(dir)))) await changeClass(dir, {}, async () => ({}));
+  const { classFolder, isOutdated, planRedo, requireMerged } = await import("@workbook/classroom/internal");
+  const folder = classFolder(resolve(dir));
+  requireMerged(folder);
+  if (isOutdated(folder) || planRedo(folder).length > 0) await changeClass(dir, {}, async () => ({}));
 }
 
 function editText(task: string, copy: string, student: string): string {

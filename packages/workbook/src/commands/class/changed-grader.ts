@@ -92,14 +92,17 @@ async function applyOption(data: ClassData, options: KeepOptions): Promise<void>
 type GradeKey = Required<Pick<Look, "student" | "task">>;
 
 async function setKept(data: ClassData, grades: readonly GradeKey[], options: KeepOptions): Promise<void> {
-  const { classFolder, updateNotes } = await import("@workbook/classroom/internal");
+  const { classFolder, logDecision, updateNotes } = await import("@workbook/classroom/internal");
   const isKept = options.keepGrades ?? true;
 
   const notes = grades.map(({ student, task }) => {
     const earlier = data.noteFor(student, task)?.earlierResult;
     return { student, task, earlierResult: earlier && { ...earlier, isKept } };
   });
-  updateNotes(classFolder(data.dir), notes);
+  const folder = classFolder(data.dir);
+  updateNotes(folder, notes);
+  for (const { student, task } of grades)
+    logDecision(folder, { student, task, kind: "keep-grades", value: isKept ? "yes" : "" });
 
   const outcome = isKept ? "keeps the earlier grade" : "gets the current grader's grade";
   for (const { student, task } of grades)

@@ -13,7 +13,7 @@ import { Command } from "commander";
 import { bold, dim, yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
 import { setStatusLine } from "../../print.ts";
-import { changeClass } from "./change.ts";
+import { type Change, changeClass } from "./change.ts";
 import type { KeepOptions } from "./changed-grader.ts";
 import { addFormatOptions, type FormatOptions, toCsvForm, toFormats } from "./export.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grade-class.ts";
@@ -96,8 +96,8 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
     const decided = await recordDecisions(folder, options, (text) => messages.push(text));
     createPrinter(options)(messages.join(""));
 
-    const gradebook = await revise(folder, imported, options);
-    return gradebook && { gradebook, decided, withdrawnFrom };
+    const change = await revise(folder, imported, options);
+    return change && { ...change, decided, withdrawnFrom };
   }).finally(() => {
     const isAbandoned = isNew && !existsSync(folder.roster);
     if (isAbandoned) rmSync(folder.dir, { recursive: true });
@@ -168,7 +168,7 @@ async function importFiles(
   options: Options,
   print: Print,
 ): Promise<ImportResult> {
-  const { collectDownloads, importSubmissions, requireClassGrader, requireCollected, takeTables } = await import(
+  const { collectDownloads, importSubmissions, requireClassGrader, confirmCollected, takeTables } = await import(
     "@workbook/classroom/internal"
   );
   const task = options.student === undefined ? options.task : undefined;
@@ -183,7 +183,7 @@ async function importFiles(
   if (email || kept.length > 0 || existsSync(folder.collected)) requireClassGrader(root, folder);
   const leftovers = await collectDownloads(folder, (id) => setStatusLine(id));
   setStatusLine("");
-  if (email) requireCollected(folder, email.path, email.student);
+  if (email) confirmCollected(folder, email.path, email.student);
   if (email) print(await holdersText(folder, email.holders));
 
   const collected = kept.flatMap(({ path }) => (leftovers.some(({ file }) => file === path) ? [] : basename(path)));
@@ -256,7 +256,7 @@ async function recordDecisions(folder: ClassFolder, options: Options, print: Pri
 }
 
 /** Grades what is new. Returns nothing before the first submissions, and if interrupted. */
-async function revise(folder: ClassFolder, imported: ImportResult, options: Options): Promise<Revision["gradebook"]> {
+async function revise(folder: ClassFolder, imported: ImportResult, options: Options): Promise<Change | undefined> {
   const print = createPrinter(options);
   if (!existsSync(folder.collected)) {
     print("The class is ready. After the deadline, download all submissions and pass that file to this command.\n");
@@ -272,22 +272,21 @@ async function revise(folder: ClassFolder, imported: ImportResult, options: Opti
 
   const hasNewFiles = imported.notes.length + imported.collected.length > 0;
   const hasNewGrades = changes.some(({ before, after }) => before || after?.status !== "missing");
-  const { due, worth, late, lateCap, column, student, cluster, accept } = options;
-  const hasOption = (due ?? worth ?? late ?? lateCap ?? column ?? student ?? cluster ?? accept) !== undefined;
-  const subject = hasOption || published?.grader !== gradebook.grader ? "No grade" : "Nothing";
+  if (hasNewGrades || hasNewFiles) return { gradebook };
 
-  // An extension can empty a grade whose points stay the same.
-  const { isOutdated } = await import("@workbook/classroom/internal");
-  const isUnchanged = !hasNewGrades && !hasNewFiles && !(published && isOutdated(folder, gradebook));
-  if (isUnchanged) print(`${subject} has changed since the last run.\n`);
-  return gradebook;
+  const { due, worth, late, lateCap, column, student, cluster, accept, keepGrades, format, excel } = options;
+  const values = [due, worth, late, lateCap, column, student, cluster, accept, keepGrades, format, excel];
+  const isPlainRerun = values.every((value) => value === undefined) && published?.grader === gradebook.grader;
+  const describeNoChange = (hasEdits: boolean) =>
+    `${isPlainRerun && !hasEdits ? "Nothing" : "No grade"} has changed since the last run.\n`;
+  return { gradebook, describeNoChange };
 }
 
 function toJsonReport(publication: Publication | undefined) {
   if (!publication) return { uploads: [], problems: [], grades: [], empty: [], look: [] };
 
   const { report, uploads, problems, data, empty, look } = publication;
-  const files = uploads.map(({ file, how }) => ({ file, how }));
+  const files = uploads.map(({ file, how, table }) => ({ file, how, warning: table?.warning }));
   return { report, uploads: files, problems, grades: data.gradebook.grades, empty, look };
 }
 

@@ -17,7 +17,7 @@ import { Command, Option } from "commander";
 import { yellow } from "../../colours.ts";
 import { publishEdits } from "./change.ts";
 import { loadStudentNames, type StudentFormatter } from "./messages.ts";
-import { canvasPenaltyText } from "./summary.ts";
+import { ageText, canvasPenaltyText } from "./summary.ts";
 
 export interface FormatOptions {
   readonly format?: string[];
@@ -165,7 +165,7 @@ function filledTableText(table: ReturnedTable, studentText: StudentFormatter): s
   if (absent.length > 0) notes.push(`not in the table: ${formatList(absent.map(studentText))}`);
 
   const columnTexts = columns.map((column) => columnText(column, studentText));
-  return [`${file}\n`, ...columnTexts, ...notes.map((note) => yellow(`  ${note}\n`))].join("");
+  return [`${file}\n`, ...columnTexts, ...notes.map((note) => yellow(`  ${note}\n`)), ageText(table)].join("");
 }
 
 function feedbackText({ file, task, students }: Feedback): string {

@@ -72,7 +72,13 @@ async function regrade(dir: string, options: ClassOptions, publish: boolean): Pr
     if (!graded) return undefined;
 
     const { gradebook, published, changes } = graded;
-    if (published || !publish) process.stdout.write(differencesText(changes));
+    const text = differencesText(changes);
+    if (publish && !published) return { gradebook };
+    if (publish && changes.length === 0) return { gradebook, describeNoChange: () => text };
+
+    const { isOutdated } = await import("@workbook/classroom/internal");
+    const differsOnlyInExports = changes.length === 0 && published && isOutdated(folder, gradebook);
+    process.stdout.write(differsOnlyInExports ? "the scores are the same, but a grade to upload would change\n" : text);
     if (publish) return { gradebook };
 
     if (published) process.stdout.write(await fallsText(folder.dir, gradebook));

@@ -62,11 +62,15 @@ async function recordOverride(
   points: string | undefined,
   worth: number,
 ): Promise<Override> {
-  const { addOverride, updateNotes } = await import("@workbook/classroom/internal");
+  const { addOverride, logDecision, readOverrides, timeAfter, updateNotes } = await import(
+    "@workbook/classroom/internal"
+  );
   const share = points === undefined ? null : await parsePoints(points, worth);
-  const given = { at: new Date().toISOString(), by, student, task, points: share, reason };
+  const at = timeAfter(readOverrides(folder.overrides).filter(matches({ student, task })));
+  const given = { at, by, student, task, points: share, reason };
 
   addOverride(folder.overrides, given);
+  logDecision(folder, { student, task, by, kind: "points", value: points ?? "" });
   if (existsSync(folder.notes)) updateNotes(folder, [{ student, task, change: undefined }]);
   return given;
 }
@@ -78,7 +82,7 @@ export type StudentOptions = Partial<
 
 /** Records `--points`, `--handed-in` and `--comment`. Returns the grade that the options have decided on, if any. */
 export async function recordStudentChanges(folder: ClassFolder, studentQuery: string, options: StudentOptions) {
-  const { listManualTimes, parseClassTime, readSubmissions, updateNotes } = await import(
+  const { logDecision, parseClassTime, readSubmissions, updateNotes, withManualTime } = await import(
     "@workbook/classroom/internal"
   );
   const { due, points, reason, comment, handedIn } = options;
@@ -91,16 +95,21 @@ export async function recordStudentChanges(folder: ClassFolder, studentQuery: st
   const { hash } = collection.submissions.find(matches(key))!;
   if (handedIn && !hash)
     throw new Error(`--handed-in: ${studentQuery} has no submission for ${task}; pass its download first`);
-  const time = handedIn ? { at: parseClassTime(handedIn, settings), hash } : undefined;
-  const otherTimes = listManualTimes(noteFor(key.student, task)).filter((one) => one.hash !== hash);
+  const time = handedIn && parseClassTime(handedIn, settings);
 
   if (points !== undefined) {
     const given = { ...key, reason: reason?.trim() || "taken back", by: userInfo().username };
     await recordOverride(folder, given, points || undefined, await readWorth(task, folder));
   }
-  if (handedIn !== undefined)
-    updateNotes(folder, [{ ...key, handedIn: time, otherTimes: otherTimes[0] && otherTimes }]);
-  if (comment !== undefined) updateNotes(folder, [{ ...key, comment }]);
+  if (time !== undefined) {
+    const { handedIn, otherTimes } = withManualTime(noteFor(key.student, task) ?? key, hash, time);
+    updateNotes(folder, [{ ...key, handedIn, otherTimes }]);
+    logDecision(folder, { ...key, kind: "handed-in", value: time, hash });
+  }
+  if (comment !== undefined) {
+    updateNotes(folder, [{ ...key, comment }]);
+    logDecision(folder, { ...key, kind: "comment", value: comment });
+  }
   return (points ?? due ?? handedIn) === undefined ? undefined : key;
 }
 

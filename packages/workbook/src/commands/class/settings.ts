@@ -68,7 +68,9 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions, print
   const settingsOptions = [student ? undefined : options.task, due, worth, late, lateCap, column];
   if (settingsOptions.every((one) => one === undefined)) return;
 
-  const { abbreviateTask, changeSettings, readClassSettings } = await import("@workbook/classroom/internal");
+  const { abbreviateTask, changeSettings, logDecision, readClassSettings, requireStudent } = await import(
+    "@workbook/classroom/internal"
+  );
   // Accept `01=Homework 1`, the form that `export` takes and that the message about an ambiguous gradebook suggests.
   const [, columnTask, name] = /^(\d\d(?:-[\w-]+)?)=(.+)$/s.exec(column ?? "") ?? [];
   const isForAllTasks = (options.task ?? due ?? worth ?? column) === undefined;
@@ -84,8 +86,12 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions, print
     lateCap: lateCap === undefined ? undefined : parseNumber("--late-cap", lateCap),
     student: due === undefined ? undefined : student,
   });
-  if (student !== undefined && due !== undefined)
-    print(formatLines(`extension for ${student}, task ${abbreviateTask(task)}: ${due || "none"}`));
+  if (student === undefined || due === undefined) return;
+
+  const id = requireStudent(folder, student);
+  const value = readClassSettings(folder.settings, () => {}).tasks[task]?.extensions?.[id] ?? "";
+  logDecision(folder, { student: id, task, kind: "due", value });
+  print(formatLines(`extension for ${student}, task ${abbreviateTask(task)}: ${due || "none"}`));
 }
 
 /**

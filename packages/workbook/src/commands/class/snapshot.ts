@@ -12,8 +12,8 @@ import { writeAtomic } from "@workbook/launcher";
  * @returns a function that restores it
  */
 export function takeSnapshot(folder: ClassFolder): () => void {
-  const { settings, grader, roster, collected, overrides, comments, notes, history, published } = folder;
-  const records = [settings, grader, roster, collected, overrides, comments, notes, history, published];
+  const { settings, grader, roster, collected, overrides, decisions, comments, notes, history, published } = folder;
+  const records = [settings, grader, roster, collected, overrides, decisions, comments, notes, history, published];
   const listRecords = () =>
     [...records, folder.local, folder.submissions, folder.attempts, folder.edited].flatMap(listTree);
   // Downloads are large, and only `forget` changes one that is stored, so their names are enough.

@@ -13,6 +13,7 @@ import type {
 } from "@workbook/classroom/internal";
 import { plural } from "@workbook/harness/internal";
 import { bold, yellow } from "../../colours.ts";
+import { indented } from "../../print.ts";
 import { attentionText, displayPath, formatLines, withName } from "./messages.ts";
 
 /**
@@ -36,7 +37,11 @@ function uploadText({ file, how, table }: Upload, gradebook: Gradebook): string 
   const count = table?.columns.reduce((sum, { written }) => sum + written, 0);
   const grades = count === undefined ? "" : `, with ${plural(count, "grade")}`;
   const late = table && basename(file).startsWith("canvas") ? canvasPenaltyText(table, gradebook) : "";
-  return `${bold("Upload")}  ${displayPath(file)}${grades}\n        ${how}\n${late}`;
+  return `${bold("Upload")}  ${displayPath(file)}${grades}\n        ${how}\n${ageText(table)}${late}`;
+}
+
+export function ageText(table: ReturnedTable | undefined): string {
+  return table?.warning ? yellow(`${indented(table.warning, 2)}\n`) : "";
 }
 
 /** Warns of a second deduction: when grades are imported, Canvas applies its own late policy to them, if it has one. */

@@ -1,0 +1,85 @@
+/**
+ * Chooses what a debrief shows. A class's results only select and count here: each text and picture is the course's.
+ * Verdicts and runs must stay out, because a student's code writes parts of them.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { RequirementRecord } from "@workbook/grading";
+import { findGuarantee, type Lesson } from "@workbook/grading/feedback";
+import { grouped, unique } from "@workbook/intake/internal";
+import { describeLoadFailure } from "../../exports/results-files.ts";
+import type { TaskSummary } from "../class/summary.ts";
+import { getMaterials } from "../materials.ts";
+import type { Report } from "../page.ts";
+
+export interface Topic {
+  /** Such as `Rule 1`. */
+  readonly label: string;
+  readonly text: string;
+  /** The number of students who broke it. */
+  readonly count: number;
+  /** A picture of a known bug that breaks it too. */
+  readonly example?: { readonly mistake: string; readonly svg: string } | undefined;
+}
+
+/** As many as fit one screen. */
+const maxTopics = 5;
+
+/** Lists the commonest broken rules, the most common first. */
+export function listTopics(report: Report, { task, standings, misconceptions }: TaskSummary): Topic[] {
+  const { lesson } = getMaterials(report, task);
+  const loaded = standings.filter(({ records }) => describeLoadFailure(records) === "");
+  const failures = loaded.flatMap(({ student, records }) =>
+    records.flatMap((record) => {
+      const rules = misconceptions.find((one) => one.records.has(record))?.rules;
+      const name = rules && record.status === "failed" && nameTopic(lesson, rules, record);
+      return name ? { ...name, student, rules, requirement: record.id } : [];
+    }),
+  );
+
+  // Among equally common topics, rules come first, in the lesson's order.
+  const rank = ({ rules }: { rules: readonly number[] }) => rules[0] ?? Number.MAX_SAFE_INTEGER;
+  failures.sort((left, right) => rank(left) - rank(right));
+
+  const topics = [...grouped(failures, ({ text }) => text).values()].map((group) => {
+    const { label, text, rules } = group[0]!;
+    const failedIds = group.map(({ requirement }) => requirement);
+    const count = unique(group.map(({ student }) => student)).length;
+    return { label, text, count, example: findExample(report, task, rules, failedIds) };
+  });
+  return topics.sort((left, right) => right.count - left.count).slice(0, maxTopics);
+}
+
+const hasRules = (lesson: Lesson) => Object.keys(lesson.rules).length > 0;
+
+function nameTopic(lesson: Lesson, rules: readonly number[], { run, title, visibility }: RequirementRecord) {
+  // An instructor's lesson needn't have rules. The titles are from its test files.
+  if (!hasRules(lesson)) return visibility === "public" && { label: "Requirement", text: title };
+
+  const texts = rules.flatMap((number) => lesson.rules[`rule-${number}`] ?? []);
+  if (texts.length > 0) return { label: `Rule ${rules.join(" or ")}`, text: texts.join(" ") };
+
+  const guarantee = findGuarantee(lesson, run?.violation?.property ?? "");
+  return typeof guarantee === "string" && { label: "Guarantee", text: guarantee };
+}
+
+/** Of the pictured bugs that break one of the rules, takes the one whose requirement the class failed most often. */
+function findExample(report: Report, task: string, rules: readonly number[], failedIds: readonly string[]) {
+  const { lesson, mutants } = getMaterials(report, task);
+  const ruleOf = new Map(lesson.steps.flatMap(({ requirements }) => Object.entries(requirements)));
+
+  const examples = mutants.flatMap(({ name, mistake, fails, breaks }) => {
+    // Without a table of citations, a failure breaks the rule of its requirement.
+    const rule = breaks ?? (lesson.citations?.length ? undefined : ruleOf.get(fails));
+    const likeness = failedIds.filter((id) => id === fails).length;
+    const fits = hasRules(lesson) ? rule !== undefined && rules.includes(rule) : likeness > 0;
+    if (!fits) return [];
+
+    const names = [name, ...[fails, ...ruleOf.keys()].map((requirement) => `${name}-${requirement}`)];
+    const file = names.map((one) => join(report.root, "exercises", task, "pictures", `${one}.svg`)).find(existsSync);
+    return file ? { mistake, file, likeness } : [];
+  });
+
+  const [best] = examples.sort((left, right) => right.likeness - left.likeness);
+  return best && { mistake: best.mistake, svg: readFileSync(best.file, "utf8") };
+}
