@@ -3,12 +3,9 @@
  * two logs by keeping the lines of both, so a decision survives whichever side of another file the instructor keeps.
  */
 import { userInfo } from "node:os";
-import { type ClassFolder, grouped, listedIn, readClassSettings } from "@workbook/intake/internal";
+import { type ClassFolder, grouped } from "@workbook/intake/internal";
 import * as z from "zod";
-import { setExtension } from "./change-settings.ts";
-import { createLookup } from "./grade/make-gradebook.ts";
 import { appendToLog, readLog, timeAfter } from "./log-file.ts";
-import { findManualTime, type Note, readNotes, updateNotes, withManualTime } from "./notes.ts";
 import type { Reason } from "./reasons.ts";
 
 const decisionSchema = z.strictObject({
@@ -24,8 +21,10 @@ const decisionSchema = z.strictObject({
   value: z.string(),
   /** The attempt that a submission time is for. */
   hash: z.string().optional(),
+  /** The folder of emailed work, as `history.json` names it. */
+  download: z.string().optional(),
 });
-type Decision = z.infer<typeof decisionSchema>;
+export type Decision = z.infer<typeof decisionSchema>;
 
 const isDecision = ({ kind }: Decision) => kind !== "merge";
 
@@ -42,7 +41,7 @@ export function logDecision(folder: ClassFolder, decision: Omit<Decision, "at" |
 }
 
 /** Each grade's decisions, with those at the end that were made in different copies of the class. */
-function readHistories(folder: ClassFolder) {
+export function readHistories(folder: ClassFolder) {
   return [...grouped(readDecisions(folder), ({ student, task }) => `${student} ${task}`).values()].map((log) => {
     const decisions = log.filter(isDecision);
     const isKnownToTheRest = (count: number) => decisions.slice(count).every(({ seen }) => seen >= count);
@@ -54,7 +53,7 @@ function readHistories(folder: ClassFolder) {
     return { student, task, decisions, concurrent, unmerged: isMerged ? [] : concurrent };
   });
 }
-type History = ReturnType<typeof readHistories>[number];
+export type History = ReturnType<typeof readHistories>[number];
 
 /** The grades whose last decisions met in a merge. One more decision settles the matter. */
 export function listConcurrentDecisions(folder: ClassFolder): { student: string; task: string; reason: Reason }[] {
@@ -62,46 +61,4 @@ export function listConcurrentDecisions(folder: ClassFolder): { student: string;
     const decisions = concurrent.map(({ at, by, kind, value }) => ({ at, by, kind, value }));
     return decisions.length === 0 ? [] : { student, task, reason: { code: "decisions-met", decisions } };
   });
-}
-
-/**
- * Lists the writes that bring the notes and the settings in line with the log. There are none except after a merge.
- * Points and emailed work need none, because their own records are ordered by time.
- */
-export function planRedo(folder: ClassFolder): (() => void)[] {
-  const noteFor = createLookup(readNotes(folder));
-  return readHistories(folder).flatMap((history) => {
-    const { student, task, decisions, unmerged } = history;
-    const stored = noteFor(student, task) ?? { student, task };
-    const latest = new Map(decisions.map((decision) => [`${decision.kind} ${decision.hash}`, decision]));
-    // Each change of the grader renews the earlier result, so an old choice may be about another one.
-    const binding = [...latest.values()].filter((one) => one.kind !== "keep-grades" || unmerged.includes(one));
-    const note = binding.reduce(applyToNote, stored);
-    if (note === stored && unmerged.length === 0) return [];
-
-    return () => {
-      updateNotes(folder, [note]);
-      redoExtension(folder, history);
-      if (unmerged.length > 0) logDecision(folder, { student, task, kind: "merge", value: "" });
-    };
-  });
-}
-
-/** Returns the same object if it has the decision already. */
-function applyToNote(note: Note, { kind, value, hash = "" }: Decision): Note {
-  if (kind === "comment" && value !== (note.comment ?? "")) return { ...note, comment: value };
-  if (kind === "handed-in" && value !== (findManualTime(note, hash) ?? "")) return withManualTime(note, hash, value);
-  if (kind === "keep-grades" && note.earlierResult)
-    return { ...note, earlierResult: { ...note.earlierResult, isKept: value !== "" } };
-  return note;
-}
-
-/** Instructors also edit `class.json` by hand. So this happens once, and replaces only the deadline that has lost. */
-function redoExtension(folder: ClassFolder, { student, task, unmerged }: History): void {
-  const deadlines = unmerged.flatMap(({ kind, value }) => (kind === "due" ? value : []));
-  const latest = deadlines.pop();
-  const settings = readClassSettings(folder.settings, () => {}).tasks[task];
-  if (latest === undefined || !settings?.due || !listedIn(folder.roster).some(({ id }) => id === student)) return;
-
-  if (deadlines.includes(settings.extensions?.[student] ?? "")) setExtension(folder, task, student, latest);
 }

@@ -4,7 +4,7 @@
  */
 
 import { readFileSync, realpathSync, rmSync, statSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import {
   type ClassFolder,
@@ -26,7 +26,7 @@ import {
 } from "@workbook/intake/internal";
 import { ZipFile } from "yazl";
 import { storedHome } from "./collect-downloads.ts";
-import { logDecision } from "./decisions.ts";
+import { type Decision, logDecision } from "./decisions.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { sha256 } from "./grade/results.ts";
 import { abbreviateTask, copyDownload, findArrival } from "./store-download.ts";
@@ -84,6 +84,15 @@ export function withdrawEmailedWork(folder: ClassFolder, student: string, task?:
   );
   if (!email) return undefined;
 
+  logEmail(folder, "withdraw", email.path, own);
+  withdraw(folder, email);
+  return basename(email.path);
+}
+
+type StoredEmail = ReturnType<typeof listArrivals>[number];
+
+function withdraw(folder: ClassFolder, email: StoredEmail): void {
+  const collection = readData(folder.collected, collectionSchema);
   const isFromEmail = createSourceTest(email.path);
   const revert = (one: CollectedSubmission): CollectedSubmission => {
     const isAffected = one.student === (email.student ?? one.student) && listAttempts(one).some(isFromEmail);
@@ -108,14 +117,35 @@ export function withdrawEmailedWork(folder: ClassFolder, student: string, task?:
   updateHistory(folder, ({ downloads }) => {
     downloads[email.key] = { ...downloads[email.key]!, covers: { tasks: [], students: [] }, isWithdrawn: true };
   });
-  logEmail(folder, "withdraw", email.path, own);
-  return basename(email.path);
+}
+
+/** Returns what repeats a decision about emailed work, if a merge has lost it or `isConcurrent` asks for a new order. */
+export function planEmailRedo(folder: ClassFolder, decision: Decision, isConcurrent: boolean): (() => void)[] {
+  const { kind, student, task, download } = decision;
+  const email = listArrivals(folder).find(({ key }) => key === download);
+  if (!email) return [];
+
+  if (kind === "withdraw") {
+    const own = readData(folder.collected, collectionSchema).submissions.filter((one) => one.student === student);
+    const stillCounts = !email.isWithdrawn || own.flatMap(listAttempts).some(createSourceTest(email.path));
+    return stillCounts ? [() => withdraw(folder, email)] : [];
+  }
+
+  const passAgain = () => {
+    withdraw(folder, email);
+    const at = Math.max(email.at, ...listArrivals(folder).map((one) => (one.student === student ? one.at + 1 : 0)));
+    updateHistory(folder, ({ downloads }) => {
+      downloads[email.key] = { at, hash: email.hash, student, task: email.student ? email.task : abbreviateTask(task) };
+    });
+  };
+  return isConcurrent || email.student !== student ? [passAgain] : [];
 }
 
 /** Logs a decision for each of a student's tasks that the emailed work is an attempt at. */
 function logEmail(folder: ClassFolder, kind: "email" | "withdraw", path: string, own: readonly CollectedSubmission[]) {
+  const download = `works/${basename(dirname(path))}`;
   for (const { student, task } of own.filter((one) => listAttempts(one).some(createSourceTest(path))))
-    logDecision(folder, { student, task, kind, value: basename(path) });
+    logDecision(folder, { student, task, kind, value: basename(path), download });
 }
 
 /**

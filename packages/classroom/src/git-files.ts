@@ -1,7 +1,7 @@
 /** Lets two copies of a class merge in Git. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type ClassFolder, describeConflict, saveFile } from "@workbook/intake/internal";
+import { type ClassFolder, describeConflict, filesBelow, saveFile } from "@workbook/intake/internal";
 
 /** A group of rules is added unless the file has its first one. */
 const rules = [
@@ -21,7 +21,10 @@ export function writeGitFiles({ dir }: ClassFolder): void {
 
 /** @throws Error that names all of the class's records with conflict markers, so that one round resolves them */
 export function requireMerged(folder: ClassFolder): void {
-  const files = new Set([...Object.values(folder), ...rules.map(([name]) => join(folder.dir, name))]);
+  const tables = filesBelow(folder.downloads).flatMap((path) =>
+    path.startsWith("works/") ? [] : join(folder.downloads, path),
+  );
+  const files = new Set([...Object.values(folder), ...tables, ...rules.map(([name]) => join(folder.dir, name))]);
   const conflicts = [...files].flatMap((file) => {
     const isFile = typeof file === "string" && existsSync(file) && statSync(file).isFile();
     return (isFile && describeConflict(file, readFileSync(file, "utf8"))) || [];

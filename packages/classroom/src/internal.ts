@@ -15,7 +15,7 @@ export {
 } from "@workbook/intake/internal";
 export { removeTask, requireStudent } from "./change-settings.ts";
 export { expandDownloads } from "./collect-downloads.ts";
-export { logDecision, planRedo } from "./decisions.ts";
+export { logDecision } from "./decisions.ts";
 export { saveEditedSubmissions } from "./edited-submissions.ts";
 export { confirmCollected, isEmailedWork, storeEmailedWork, withdrawEmailedWork } from "./emailed-work.ts";
 export { requireMerged, writeGitFiles } from "./git-files.ts";
@@ -29,6 +29,7 @@ export { acceptUnmatched, updateNotes, withManualTime } from "./notes.ts";
 export { completeRecords, isOutdated, type Publication, publishClass, type Revision } from "./publish.ts";
 export { readPublished, updatePublished } from "./published.ts";
 export { findQuestions, type Sheet, type SheetRequest } from "./questions/find-questions.ts";
+export { planRedo } from "./redo-decisions.ts";
 export { solutionsPage } from "./report/sources.ts";
 export { describeSheet } from "./report/submission/questions.ts";
 export { reviewPage } from "./report/write-report.ts";

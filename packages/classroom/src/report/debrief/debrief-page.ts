@@ -16,7 +16,10 @@ export function debriefPage(title: string, topics: readonly Topic[], total: numb
 <span class="bar" style="--share:${Math.round((100 * count) / total)}%"></span></span>
 <a href="#topic-${index + 1}"><b>${label}.</b> ${renderCodeSpans(text)}</a></li>`,
   );
-  const remark = rows.length > 0 ? "One bug can break several rules." : "No failure points to a rule of the lesson.";
+  const remark =
+    rows.length > 0
+      ? "One bug can break several rules. Press → to go on."
+      : "No failure points to a rule of the lesson.";
   const overview = html`<section><h1>${title}: what went wrong most often</h1>
 <p>Out of ${plural(total, "submission")}. ${remark}</p><ol>${rows}</ol></section>`;
 
@@ -31,11 +34,13 @@ function renderTopic({ label, text, count, example }: Topic, total: number): Htm
   if (!example) return html`<section class="alone">${heading}</section>`;
 
   const figure = readFigure(example.svg);
-  const parts = figure ? splitFigure(figure) : [renderPicture(example)];
+  if (!figure) return renderWithPicture(heading, example);
+
+  const parts = splitFigure(figure);
   const screens = parts.map((part, index) => {
     const position = parts.length > 1 && ` (${index + 1} of ${parts.length})`;
     return html`<section>${heading}<figure><figcaption>From the lesson:
-<b>${renderCodeSpans(figure?.title ?? example.mistake)}</b>${position}</figcaption>${part}</figure></section>`;
+<cite>${figure.title}</cite>${position}</figcaption>${part}</figure></section>`;
   });
   return html`${screens}`;
 }
@@ -49,11 +54,13 @@ function readFigure(svg: string): Figure | undefined {
   }
 }
 
-function renderPicture({ svg, mistake }: NonNullable<Topic["example"]>): Html {
-  return html`<img alt="${mistake}" src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
+/** A picture of a whole run is tall, so it stands beside the rule. */
+function renderWithPicture(heading: Html, { svg, mistake }: NonNullable<Topic["example"]>): Html {
+  return html`<section class="beside"><div>${heading}<p>The bug in the picture: ${renderCodeSpans(mistake)}</p></div>
+<img alt="A failing run from the lesson" src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}"></section>`;
 }
 
-/** Cuts a tall figure between its scenes. Each part repeats the lanes' names. */
+/** Cuts a tall figure between its scenes. Each part repeats the lanes' names, and as much of the past as fits. */
 function splitFigure(figure: Figure): Html[] {
   const { markup, width, height, scenes } = drawFigure(figure, { width: room.width, heading: false });
   const namesHeight = scenes[0]?.top ?? 0;
@@ -68,7 +75,9 @@ function splitFigure(figure: Figure): Html[] {
 
   const crop = (top: number, bottom: number) =>
     html`<div class="crop" style="--top:${top};--bottom:${bottom};--width:${width}">${new Html(markup)}</div>`;
-  return parts.map(({ top, bottom }, index) =>
-    index === 0 ? crop(0, bottom) : html`<div aria-hidden="true">${crop(0, namesHeight)}${crop(top, bottom)}</div>`,
-  );
+  return parts.map(({ top, bottom }, index) => {
+    if (index === 0) return crop(0, bottom);
+    const from = Math.min(top, bottom + namesHeight - room.height);
+    return html`<div aria-hidden="true" style="--past:${top - from}">${crop(0, namesHeight)}${crop(from, bottom)}</div>`;
+  });
 }

@@ -56,7 +56,7 @@ function nameTopic(lesson: Lesson, rules: readonly number[], { run, title, visib
   // An instructor's lesson needn't have rules. The titles are from its test files.
   if (!hasRules(lesson)) return visibility === "public" && { label: "Requirement", text: title };
 
-  const texts = rules.flatMap((number) => lesson.rules[`rule-${number}`] ?? []);
+  const texts = rules.flatMap((number) => lesson.rules[`rule-${number}`]?.replace(/^Rule \d+[.:] /, "") ?? []);
   if (texts.length > 0) return { label: `Rule ${rules.join(" or ")}`, text: texts.join(" ") };
 
   const guarantee = findGuarantee(lesson, run?.violation?.property ?? "");

@@ -1,0 +1,53 @@
+/** Redo recovery: repeats the logged decisions that a Git merge has dropped from a class's other files. */
+import { type ClassFolder, listedIn, readClassSettings } from "@workbook/intake/internal";
+import { setExtension } from "./change-settings.ts";
+import { type Decision, type History, logDecision, readHistories } from "./decisions.ts";
+import { planEmailRedo } from "./emailed-work.ts";
+import { createLookup } from "./grade/make-gradebook.ts";
+import { findManualTime, type Note, readNotes, updateNotes, withManualTime } from "./notes.ts";
+
+/** Lists the writes to make, which are none except after a merge. Points need none, because they have their own log. */
+export function planRedo(folder: ClassFolder): (() => void)[] {
+  const noteFor = createLookup(readNotes(folder));
+  return readHistories(folder).flatMap((history) => {
+    const { student, task, decisions, unmerged } = history;
+    const subjectOf = ({ kind, hash, download }: Decision) => download ?? `${kind} ${hash}`;
+    const latest = decisions.filter((one) => one === decisions.findLast((last) => subjectOf(last) === subjectOf(one)));
+
+    const hasRivalEmails = unmerged.filter(({ download }) => download).length > 1;
+    const writes = latest
+      .filter(({ download }) => download)
+      .flatMap((email) => planEmailRedo(folder, email, hasRivalEmails && unmerged.includes(email)));
+
+    // Each change of the grader renews the earlier result, so an old choice may be about another one.
+    const binding = latest.filter((one) => one.kind !== "keep-grades" || unmerged.includes(one));
+    const stored = noteFor(student, task) ?? { student, task };
+    const note = binding.reduce(applyToNote, stored);
+    if (note !== stored) writes.push(() => updateNotes(folder, [note]));
+
+    const finishMerge = () => {
+      redoExtension(folder, history);
+      logDecision(folder, { student, task, kind: "merge", value: "" });
+    };
+    return unmerged.length > 0 ? [...writes, finishMerge] : writes;
+  });
+}
+
+/** Returns the same object if it has the decision already. */
+function applyToNote(note: Note, { kind, value, hash = "" }: Decision): Note {
+  if (kind === "comment" && value !== (note.comment ?? "")) return { ...note, comment: value };
+  if (kind === "handed-in" && value !== (findManualTime(note, hash) ?? "")) return withManualTime(note, hash, value);
+  if (kind === "keep-grades" && note.earlierResult)
+    return { ...note, earlierResult: { ...note.earlierResult, isKept: value !== "" } };
+  return note;
+}
+
+/** Instructors also edit `class.json` by hand. So this happens once, and replaces only the deadline that has lost. */
+function redoExtension(folder: ClassFolder, { student, task, unmerged }: History): void {
+  const deadlines = unmerged.flatMap(({ kind, value }) => (kind === "due" ? value : []));
+  const latest = deadlines.pop();
+  const settings = readClassSettings(folder.settings, () => {}).tasks[task];
+  if (latest === undefined || !settings?.due || !listedIn(folder.roster).some(({ id }) => id === student)) return;
+
+  if (deadlines.includes(settings.extensions?.[student] ?? "")) setExtension(folder, task, student, latest);
+}
