@@ -119,7 +119,7 @@ function withdraw(folder: ClassFolder, email: StoredEmail): void {
   });
 }
 
-/** Returns what repeats a decision about emailed work, if a merge has lost it or `isConcurrent` asks for a new order. */
+/** Plans to repeat a decision about emailed work that a merge has lost, or whose order among others it leaves open. */
 export function planEmailRedo(folder: ClassFolder, decision: Decision, isConcurrent: boolean): (() => void)[] {
   const { kind, student, task, download } = decision;
   const email = listArrivals(folder).find(({ key }) => key === download);

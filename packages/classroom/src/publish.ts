@@ -67,11 +67,8 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
 
   // A pull brings grades that a colleague has published already, so only this copy's tables show that they're new.
   const hasNewTable = [...oldTables].some(([file, hash]) => hashFile(file) !== hash);
-  const listsChange = look.some(({ reason }) => changeCodes.has(reason.code));
-  return { ...tables, report, data, look, showsChange: hasNewTable || listsChange || hasNewPoints(record, current) };
+  return { ...tables, report, data, look, hasChanged: hasNewTable || hasNewPoints(record, current) };
 }
-
-const changeCodes = new Set<Reason["code"]>(["changed", "changed-earlier", "now-zero", "decisions-met"]);
 
 function hashTables({ exports }: ClassFolder): Map<string, string> {
   const files = filesBelow(exports).flatMap((path) => (path.endsWith(".csv") ? join(exports, path) : []));

@@ -159,11 +159,11 @@ test("a command says that nothing has changed only if no change follows", async 
   expect(await run("class")).toContain("Nothing has changed");
 
   editSettings('"DS"', '"Systems"');
-  expect(await run("class")).toMatch(/DS → Systems\nNo grade has changed/);
+  expect(await run("class")).toMatch(/DS → Systems.*No grade has changed/s);
 
   // Cy's 0 becomes empty, and stays on the list.
   editSettings('"worth"', '"extensions":{"503":"2020-03-30"},"worth"');
   expect(await run("regrade", "--i-trust-this-code")).toContain("would change");
   expect(await run("grade-class", "--i-trust-this-code")).toMatch(/^(?!.*no grade differs).*from 0 to empty/s);
-  expect(await run("class")).not.toContain("has changed since");
+  expect(await run("class")).toMatch(/Nothing has changed since the last run\.\n$/);
 });

@@ -37,12 +37,13 @@ export async function changeClass(
 
   try {
     const describeSettings = await watchSettings(folder);
+    const redos = classroom.planRedo(folder);
     const rollBack = takeSnapshot(folder);
     let revision: Change | undefined;
     try {
       classroom.updateHistory(folder);
       classroom.completeRecords(folder);
-      for (const redo of classroom.planRedo(folder)) redo();
+      for (const redo of redos) redo();
       const listSavedEdits = classroom.saveEditedSubmissions(folder);
       revision = await record(folder);
       edits = listSavedEdits();
@@ -59,9 +60,11 @@ export async function changeClass(
     if (!revision || !hasGrades) return undefined;
 
     const publication = await classroom.publishClass(root, folder, revision);
-    const hasEdits = settingsText !== "" || edits.length > 0;
-    if (revision.describeNoChange && !publication.showsChange) print(revision.describeNoChange(hasEdits));
     if (!options.json) process.stdout.write(await publicationText(publication));
+
+    // This comes last, because the list of students can still have the changes of earlier runs.
+    const conclusion = revision.describeNoChange?.(settingsText !== "" || edits.length > 0);
+    if (conclusion && !publication.hasChanged && redos.length === 0) print(`\n${conclusion}`);
     return publication;
   } finally {
     unlock();
