@@ -111,6 +111,8 @@ describe("a long page", () => {
   it("expands every section for printing, and prints in light colours even in dark mode", async () => {
     const { page } = await watchedPage(browser, { colorScheme: "dark" });
     await page.goto(site.at("/common-mistakes.html"), { waitUntil: "networkidle" });
+    // On a busy machine, the network can be idle before the page's scripts have run.
+    await page.waitForFunction(() => "__vue_app__" in document.querySelector("#app")!);
     const state = () => [document.querySelectorAll("details[open]").length, document.documentElement.className];
     expect(await page.evaluate(state)).toEqual([0, "dark"]);
     const printed = page.evaluate(

@@ -68,8 +68,10 @@ it("a run without a story advances event by event", async () => {
     const response = await route.fetch();
     await route.fulfill({ response, body: (await response.text()).replace('"figure":', '"unused":') });
   });
-  const dialog = await enlargeFirst(page, lesson);
-  await page.keyboard.press("PageDown");
+  await page.goto(visit.site.at(lesson));
+  await page.locator("#lesson-pane .picture").press("Enter");
+  const dialog = page.getByRole("dialog");
+  await dialog.locator(":focus").press("PageDown");
 
   expect(await dialog.locator(".where").textContent()).toBe("Event 1 of 8");
   expect(await dialog.getByText("commit").filter({ visible: true }).allTextContents()).toEqual(["Two-phase commit"]);
