@@ -90,7 +90,7 @@ it("heading, rules and hint follow the violated property", () => {
   expect(show(fail("recovers", "constant vote")).grade).toMatch(
     /Step 2 of \d: rule 2 is broken .* Rule 2\. .*#rule-2\) hint: .* the-promise/,
   );
-  expect(show(fail("recovers", "an ack of every decision")).grade).toMatch(
+  expect(show(fail("recovers", "the `end` record after a commit")).grade).toMatch(
     /Step 2 of \d: rule 6 or 7 is broken .* Rule 6\. .*#rule-6\) Or rule 7\. /,
   );
 });
