@@ -169,9 +169,10 @@ class Lecture {
     this.scene = scene;
     this.dialog.classList.toggle("whole", isWhole);
 
+    const isStory = slide.conclusion !== undefined;
     const position = [
       slides.length > 1 && `${index + 1} of ${slides.length}`,
-      slide.sceneCount > 1 && `scene ${scene + 1} of ${slide.sceneCount}`,
+      isStory && `scene ${scene + 1} of ${slide.sceneCount}`,
     ];
     this.find(".position").textContent = position.filter(Boolean).join(" · ");
     this.find(".back").ariaDisabled = String(index === 0 && scene === 0);

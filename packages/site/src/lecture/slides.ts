@@ -28,6 +28,8 @@ const legendMargin = 10;
 const fileWidth = 760;
 /** The player's sentences are larger than a figure's captions, so it needs less of the scale. */
 const playerShare = 0.885;
+/** To show all the details of a longer run, the player needs the window for its events. */
+const maxShortRows = 12;
 
 /** @param source a picture or a question on the single page */
 export async function loadSlide(source: Element, showsEvents: boolean): Promise<Slide> {
@@ -102,12 +104,12 @@ function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawin
   };
 }
 
-/** Each event is a scene. A brief player is for an audience: it's enlarged, and leaves out the details. */
+/** Each event is a scene. A brief player is for an audience: it hides the details and the later events. */
 function createRunSlide(run: NarratedRun, { isBrief }: { isBrief: boolean }): Omit<Slide, "heading"> {
   return {
     sceneCount: run.rows.length,
     draw(stage, scale, onSeek) {
-      const zoom = isBrief ? Math.max(1, scale * playerShare) : 1;
+      const zoom = isBrief || run.rows.length <= maxShortRows ? Math.max(1, scale * playerShare) : 1;
       const host = Object.assign(document.createElement("div"), { className: isBrief ? "events brief" : "events" });
       host.setAttribute("theme", document.documentElement.classList.contains("dark") ? "dark" : "light");
       stage.replaceChildren(host);
