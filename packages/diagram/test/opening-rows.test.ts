@@ -89,6 +89,11 @@ it.each([
   expect(new CompactRun(trace).draw(80, 7).lines.join("\n")).toContain(text);
 });
 
+it("a quiet run shows the last timer of all, whichever node had it", async () => {
+  const trace = await play([fire("a")], { ...hang, nodes: [], data: { reason: "quiet" } }, cancel);
+  expect(narrateRun(trace).rows[1]?.summary?.actions).toHaveLength(1);
+});
+
 it.each([
   ["still has a timer", hang, rearm],
   ["isn't stuck", { ...hang, nodes: ["b"] }, cancel],

@@ -45,18 +45,20 @@ export function followTimers({ steps, labels }: Trace): TimerHistory {
   return { changes, lastTimers };
 }
 
-/** The steps that leave a stuck node without a timer, each with the words that say so. */
+/** The steps that leave a stuck node, or the whole cluster, without a timer, each with the words that say so. */
 export function findLastTimers(trace: Trace): ReadonlyMap<number, string> {
   // A run whose beginning is missing may have timers that we can't see.
   if (trace.omittedEvents) return new Map();
 
   const stuckNodes = findStuckNodes(trace);
-  const lastTimers = [...followTimers(trace).lastTimers];
-  // If the verdict names none of the learner's nodes and all is quiet, any that uses timers may be the one that waits.
-  const mayBeAnyNode = stuckNodes.length === 0 && trace.violation?.data?.["reason"] === "quiet";
-  const usesTimers = (node: NodeId) =>
-    trace.steps.some((step) => step.node === node && step.effects.some(({ kind }) => kind === "setTimer"));
-  const isWaiting = (node: NodeId) =>
-    !isProvided(trace, node) && (mayBeAnyNode ? usesTimers(node) : stuckNodes.includes(node));
-  return new Map(lastTimers.filter(([node]) => isWaiting(node)).map(([, last]) => last));
+  const isQuiet = trace.violation?.data?.["reason"] === "quiet";
+  if (stuckNodes.length === 0 && !isQuiet) return new Map();
+
+  const ends = [...followTimers(trace).lastTimers]
+    .filter(([node]) => !isProvided(trace, node))
+    .sort(([, [left]], [, [right]]) => left - right);
+  // If no timer is running anywhere, the stuck node may be waiting for the one that had the last of all.
+  const lastOfAll = isQuiet && ends.findLast(([, [step]]) => trace.steps[step]?.choice.kind !== "restart");
+  const shownEnds = ends.filter((end) => end === lastOfAll || stuckNodes.includes(end[0]));
+  return new Map(shownEnds.map(([, stepAndText]) => stepAndText));
 }

@@ -55,7 +55,7 @@ watch([() => failure.value?.record.id, isPassed], () => pane.value?.scrollTo(0, 
       <p v-else-if="panes && stage === 'none'" class="report waiting">Grade your code. If the checker finds a run that breaks it, you'll see that run here.</p>
       <RunBoard v-if="token || isRetrying" :key="boardKey" :run="bench.run" :is-grading="isRetrying">
         <p v-if="news" class="news-of-run" role="status">{{ news }}</p>
-        <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the requirement <code>{{ failure.record.id }}</code></p>
+        <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the requirement “{{ failure.record.id }}”</p>
       </RunBoard>
       <RunView v-else-if="ending" :shown="ending"><p>This run is too long to replay, so here is its end.</p></RunView>
     </template>
