@@ -8,6 +8,8 @@ export const root = fileURLToPath(new URL("../../../..", import.meta.url));
 
 /** The path of each item's file. @type {Map<import("typedoc").Reflection, string>} */
 const files = new Map();
+/** The syntax node that declares each item. @type {Map<import("typedoc").Reflection, import("typescript").Node>} */
+export const declarations = new Map();
 /** @type {{ module: string, name: string, target: import("typedoc").DeclarationReflection }[]} */
 export const reExports = [];
 
@@ -17,7 +19,10 @@ export function recordOrigins(context, module) {
     if (item.isReference()) {
       reExports.push({ module: module.name, name: item.name, target: item.getTargetReflectionDeep() });
       context.project.removeReflection(item);
-    } else files.set(item, relative(root, sourceOf(context, item).fileName).replaceAll("\\", "/"));
+    } else {
+      files.set(item, relative(root, sourceOf(context, item).fileName).replaceAll("\\", "/"));
+      declarations.set(item, context.getSymbolFromReflection(item).declarations[0]);
+    }
   }
 }
 

@@ -15,6 +15,7 @@ import {
 import { MarkdownPageEvent } from "typedoc-plugin-markdown";
 import { audienceOf, audiences, isPublic, toPagePath } from "./audiences.js";
 import { listEntryPoints } from "./entry-points.js";
+import { sortMessages } from "./exercise-items.js";
 import { recordOrigins, root, sourceOf, writeEntries } from "./origins.js";
 import { movedAnchors, renderBreadcrumbs, renderOverview } from "./overview.js";
 import { ReferenceTheme } from "./theme.js";
@@ -182,6 +183,7 @@ function sortGroups(project, packages) {
     module.groups.sort((a, b) => maxRank(b) - maxRank(a));
     if (isExercisePage(module)) module.groups.sort((a, b) => sections.indexOf(a.title) - sections.indexOf(b.title));
     if (!packages.has(module)) moveInternalsLast(module);
+    if (isExercisePage(module)) sortMessages(module);
   }
 
   const [modules] = project.groups;

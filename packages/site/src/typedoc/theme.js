@@ -1,6 +1,7 @@
 /** A TypeDoc theme with compact signatures: types are linked, and tables appear only where they add something. */
 import { ReflectionKind } from "typedoc";
 import { MarkdownTheme, MarkdownThemeContext } from "typedoc-plugin-markdown";
+import { distinguishNamesake, isMessage, listFields, printDeclaration } from "./exercise-items.js";
 import { renderSource } from "./origins.js";
 import { findDiscriminant, listMembers } from "./unions.js";
 
@@ -14,11 +15,13 @@ class ReferenceContext extends MarkdownThemeContext {
   constructor(...options) {
     super(...options);
     const { declarationTitle, propertiesTable, signature, signatureTitle, typeDeclarationContainer } = this.partials;
-    const { inheritance, memberContainer, memberTitle } = this.partials;
+    const { inheritance, member, memberContainer, memberTitle } = this.partials;
     Object.assign(this.partials, {
       memberContainer: (model, options) =>
         this.renderOwnAnchor(model) + memberContainer(model, options).replace(/$/m, renderSource(model)),
-      memberTitle: (model) => memberTitle(model).replace("`abstract` ", ""),
+      memberTitle: (model) => memberTitle(model).replace("`abstract` ", "") + distinguishNamesake(model, this.router),
+      member: (model, options) =>
+        isMessage(model) ? this.renderMessage(model, member(model, options), options) : member(model, options),
       // Every handler of a node would say that it implements its namesake.
       inheritance: (model, options) => (model.implementationOf ? "" : inheritance(model, options)),
       declarationTitle: (model) => collapseObjects(declarationTitle(model)),
@@ -95,6 +98,22 @@ class ReferenceContext extends MarkdownThemeContext {
     return `${heading}\n\n${this.partials.member(property, { headingLevel: 5 })}`;
   }
 
+  /** Shows a message as its declaration. It keeps the anchors and the links of the tables that it replaces. */
+  renderMessage(model, tables, options) {
+    const anchors = tables.match(/<a id="[^"]+"><\/a>/g) ?? [];
+    const fields = [...(model.typeParameters ?? []), ...listFields(model)];
+
+    return [
+      `<div>${anchors.join("")}</div>`,
+      `\`\`\`ts\n${printDeclaration(model)}\n\`\`\``,
+      model.comment && this.partials.comment(model.comment, options),
+      this.renderList(fields.map(({ name, comment }) => ({ label: name, summary: comment?.summary }))),
+      listTypeLinks(tables.replace(/^#+ Extended by\n\n(- .*\n)+/m, "")),
+    ]
+      .filter(Boolean)
+      .join("\n\n");
+  }
+
   /** Omits parameters and return types that have no documentation. */
   omitUndocumented(model) {
     const { type, comment } = model;
@@ -116,8 +135,7 @@ class ReferenceContext extends MarkdownThemeContext {
       return this.partials.parametersTable(parameters) + returnType;
     });
 
-    const links = new Set(Array.from(texts.join("").matchAll(/\[`\w+`\]\([^)]*\)/g), ([link]) => link));
-    return links.size > 0 ? `Types: ${[...links].join(", ")}` : "";
+    return listTypeLinks(texts.join(""));
   }
 
   /** Lists the comments on a union's members, and then those on their fields. Several members may share a field. */
@@ -135,6 +153,11 @@ class ReferenceContext extends MarkdownThemeContext {
       .map(({ label, summary }) => `- \`${label}\`: ${this.helpers.getCommentParts(summary)}`);
     return [...new Set(bullets)].join("\n");
   }
+}
+
+function listTypeLinks(markdown) {
+  const links = new Set(markdown.match(/\[`\w+`\]\([^)]*\)/g));
+  return links.size > 0 ? `Types: ${[...links].join(", ")}` : "";
 }
 
 /** Collapses each object type onto one line, innermost first, unless that line would be too long. */

@@ -102,6 +102,19 @@ describe("the API reference", () => {
     expect(readPage(path)).not.toMatch(/given\/cluster\.ts|solutions\/|orchestration\/grading/);
   });
 
+  it("shows an exercise's messages as declarations in the order of their source, with their fields' anchors", () => {
+    const [messages = ""] = readPage("/api/exercises/02-coordinator-recovery.html").split('id="what-you-implement"');
+    expect(messages).toMatch(/id="prepare".*id="vote".*id="property-type-5".*id="decided".*id="ack".*id="end"/s);
+    expect(messages.replace(/<.*?>/g, "")).toContain("interface Ack { type: &quot;ack&quot; }");
+    expect(messages).not.toContain("<table");
+  });
+
+  it("names the files of an exercise's namesakes, and keeps their anchors", () => {
+    const html = readPage("/api/exercises/02-coordinator-recovery.html");
+    expect(html).toMatch(/id="logrecord"[^>]*>LogRecord \(coordinator\.ts\)/);
+    expect(html).toMatch(/id="logrecord-1"[^>]*>LogRecord \(participant\.ts\)/);
+  });
+
   it("lists a tool's inherited options with their defaults, and none that the grader sets", () => {
     const html = readPage("/api/grading/grading-core/test-case.html");
     expect(/<h3 id="fuzztooloptions".*?<\/table>/s.exec(html)?.[0]).toMatch(/healingMs.*Default: 60,000/s);
