@@ -27,7 +27,7 @@ import { makeScrollable } from "./markdown/scrolling.ts";
 import { insertWorkbenches } from "./markdown/workbench.ts";
 import { apiSidebar, findNextLesson, navigation, sidebar } from "./navigation.ts";
 import { leanPrerendering } from "./prerendering.ts";
-import { configureSearch } from "./search.ts";
+import { configureSearch, searchRanking } from "./search/config.ts";
 import { readEntries } from "./typedoc/entries.ts";
 import { lateReference, referenceOnDemand } from "./typedoc/on-demand.ts";
 import { pruneHashMap, toSitePath } from "./urls.ts";
@@ -165,6 +165,7 @@ export default defineConfig({
       siteFilesOnly(),
       developmentPage,
       leanPrerendering,
+      searchRanking,
       workbenchModules(root, exercises),
       isPreview ? [withoutSourceMaps, lateReference] : referenceOnDemand(root),
     ],

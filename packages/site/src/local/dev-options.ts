@@ -36,7 +36,7 @@ const packages = [
 
 /** For `npm run docs -- --dev`. */
 export const authorOptions = {
-  optimizeDeps: { noDiscovery: true, include: libraries },
+  optimizeDeps: { noDiscovery: true, include: [...libraries, "minisearch"] },
   server: {
     watch: {
       ignored: ["**/{.workbook,.turbo,test,solutions}/**", "**/exercises/*/src/**", "**/packages/!(site)/src/**"],

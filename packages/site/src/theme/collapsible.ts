@@ -1,7 +1,7 @@
 /**
  * The accordion on long pages: a link opens its section, a filter searches the sections, and printing expands them all.
  */
-import { useData } from "vitepress";
+import { useData, useRouter } from "vitepress";
 import { defineComponent, h, onBeforeUnmount, onMounted, ref, watch } from "vue";
 import { openFolds } from "./open-folds.ts";
 
@@ -23,9 +23,20 @@ export function openLinkedSections(): void {
   onMounted(() => {
     openFromHash();
     addEventListener("hashchange", openFromHash);
+    // The reader may have closed the section that the URL still points to.
+    addEventListener("click", ({ target }) => {
+      if (target instanceof Element && target.closest("a")?.href === location.href) openFromHash();
+    });
     document.addEventListener("toggle", updateHash, { capture: true });
   });
   watch(page, openFromHash, { flush: "post" });
+
+  // Enter on a search result goes through the router, which fires no event for a section of the open page.
+  const router = useRouter();
+  router.onAfterPageLoad = () => {
+    const isSamePage = !import.meta.env.SSR && router.route.path === location.pathname;
+    if (isSamePage && document.getElementById(location.hash.slice(1))) dispatchEvent(new HashChangeEvent("hashchange"));
+  };
 }
 
 function updateHash({ target }: Event): void {

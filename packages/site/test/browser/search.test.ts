@@ -1,10 +1,12 @@
 /**
- * The site's search: a concept finds its lesson, and a name finds its API page.
+ * The site's search: a concept finds its lesson, a name its API page, and a question its answer.
  *
  * @module-tag repository
  */
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
+import { toSitePath } from "../../src/urls.ts";
 import { watchedPage } from "./watched-page.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
@@ -27,6 +29,8 @@ async function search(query: string): Promise<string[]> {
   await page.clock.fastForward(1_000);
   return page.locator(".result").evaluateAll((results) => results.map((result) => result.getAttribute("href")!));
 }
+
+const readText = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
 
 const lessons = {
   "00": ["warm-up"],
@@ -103,6 +107,8 @@ describe("the search", () => {
     "doctor",
     "hint",
     "breakpoint",
+    "--watch",
+    "npm run grade -- 01",
   ])("for %j ranks the page of commands first", async (query) => {
     expect((await search(query))[0]).toMatch("/commands.html");
   });
@@ -158,6 +164,54 @@ describe("the search", () => {
     const [first] = await search(name);
     await page.evaluate(() => history.replaceState(null, "", "/course.html"));
     expect(first).toBe(`/api/exercises/${id}.html#${name.toLowerCase()}`);
+  });
+
+  it("ranks the best page among the first three for nine in ten queries of the table", async () => {
+    // Each row has a query and its best page, model-labelled.
+    const rows = readText("search-queries.tsv").trim().split("\n");
+    const misses: string[] = [];
+
+    for (const [query = "", source = ""] of rows.map((row) => row.split("\t"))) {
+      const path = toSitePath(source).replace("index.md", "").replace(".md", ".html");
+      const urls = (await search(query)).slice(0, 3);
+      if (!urls.some((url) => url.startsWith(`/${path}#`))) misses.push(`${query}: ${urls.join(" ")}`);
+    }
+    expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(rows.length / 10);
+  });
+
+  it.each(["INTERVIEW", "COMPARISON", "COMMON-MISTAKES"])(
+    "lists each fold of %s as a result of its own",
+    async (name) => {
+      const folds = [
+        ...readText(`../../../../docs/${name}.md`).matchAll(/<details>\n<summary>(?:<a id="(.*?)">)?(.*)/g),
+      ];
+      expect(folds).not.toEqual([]);
+
+      for (const [, anchor, title = ""] of folds)
+        expect(await search(title.replace(/<.*?>/g, "")), title).toContain(`/${name.toLowerCase()}.html#${anchor}`);
+    },
+  );
+
+  it.each(["Enter", "a click"])("opens a result's fold on %s, also on the open page and once more", async (action) => {
+    const { page: reader, complaints } = await watchedPage(visit.browser);
+    await reader.goto(visit.site.at("/course.html"), { waitUntil: "networkidle" });
+
+    for (const [query, anchor] of [
+      ["why does almost no system use 3PC", "rarely-used"],
+      ["design a ticket shop", "ticket-shop"],
+      ["design a ticket shop", "ticket-shop"],
+    ] as const) {
+      await reader.getByRole("button", { name: "Search" }).click();
+      await reader.locator("#localsearch-input").fill(query);
+      const result = reader.locator(`.result.selected[href="/interview.html#${anchor}"]`);
+      await result.waitFor();
+      await (action === "Enter" ? reader.keyboard.press("Enter") : result.click());
+
+      // Only an open fold matches, and the click closes it.
+      await reader.locator(`details[open] > summary:has(#${anchor})`).click();
+    }
+    expect(complaints).toEqual([]);
+    await reader.close();
   });
 
   it("doesn't find the internals of packages", async () => {

@@ -1,0 +1,123 @@
+/** Configures VitePress's local search: what goes into its index, and that `ranking.ts` orders the results. */
+import { basename } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Exercise } from "@workbook/grading";
+import { readTracks } from "@workbook/grading/course";
+import type { DefaultTheme, Plugin } from "vitepress";
+import { sourceOf } from "../markdown/links.ts";
+import { indexOptions, type Kind } from "./entry.ts";
+import { listApiNames, listApiTopics, listCommandNames, listCommandTopics, listLessonTopics } from "./labels.ts";
+import { type Section, splitIntoSections, toPlainText } from "./sections.ts";
+import { toPairs, toTerms } from "./terms.ts";
+
+/** The first match counts, and any other page is a guide. */
+const kindsByPath: readonly (readonly [RegExp, Kind])[] = [
+  [/^docs\/api\/exercises\//, "exerciseApi"],
+  [/^docs\/api\/(explorer|protocols|simulator)\//, "engineApi"],
+  [/^docs\/api\//, "api"],
+  [/^docs\/(INTERVIEW|COMPARISON|COMMON-MISTAKES)\.md/, "answer"],
+  [/^docs\/(MUTANTS|PAPERS|RABBIT-HOLES|README)\.md|^docs\/instructor-site\//, "detail"],
+  [/^docs\/GLOSSARY\.md/, "definition"],
+  [/^exercises\//, "lesson"],
+];
+
+/**
+ * Gives VitePress's search box `ranking.ts` in place of MiniSearch. Its options can't reorder results, and would be
+ * serialized into every page, whereas this module loads with the box.
+ */
+export const searchRanking: Plugin = {
+  name: "search-ranking",
+  enforce: "pre",
+  resolveId(id, importer) {
+    const isFromSearchBox = id === "minisearch" && importer?.includes("VPLocalSearchBox.vue");
+    return isFromSearchBox ? this.resolve(fileURLToPath(new URL("ranking.ts", import.meta.url))) : undefined;
+  },
+};
+
+export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
+  // An exercise that is in several tracks keeps only its last position, and a track that borrows it doesn't count.
+  const exercises = readTracks(root)
+    .flatMap(({ name, exercises }) => exercises.filter(({ track }) => track?.alsoIn?.[name] === undefined))
+    .filter((exercise, index, all) => all.lastIndexOf(exercise) === index);
+
+  return {
+    miniSearch: {
+      // VitePress passes on only a section's titles and text, so the text carries our fields as JSON.
+      options: { ...indexOptions, extractField: (section, field) => section[field] ?? JSON.parse(section.text)[field] },
+      _splitIntoSections: (path, html) => indexPage(sourceOf({ path }, root), html, exercises),
+    },
+    _render(source, env, md) {
+      const html = md.render(sourceOf(env, root).startsWith("docs/api/") ? selectPublicText(source) : source, env);
+      return env.frontmatter?.["search"] === false ? "" : html;
+    },
+  };
+}
+
+/** @param page the path of the page's source in the project */
+function indexPage(page: string, html: string, exercises: readonly Exercise[]) {
+  const kind = kindsByPath.find(([pattern]) => pattern.test(page))?.[1] ?? "guide";
+  const isApi = page.startsWith("docs/api/");
+  // In the reference, these levels are "Parameters", "Example" and the like.
+  const sections = splitIntoSections(html, (level) => isApi && (level === 4 || level === 6));
+  const phrases = findPhrases(isApi ? [] : sections);
+  const takenTopics = new Set<string>();
+
+  return sections.map((section) => {
+    const { anchor, title, parents } = section;
+    const names = isApi ? listApiNames(section) : [];
+    if (kind === "guide") names.push(...listCommandNames(section));
+
+    // A topic belongs to the first section that has it, such as the table of commands.
+    const queries = [...listApiTopics(names), ...listTopics(page, section, exercises)];
+    const topics = [...new Set(queries.map(joinTerms))].filter((topic) => topic !== "" && !takenTopics.has(topic));
+    for (const topic of topics) takenTopics.add(topic);
+
+    // A fold's anchor often says the same as its title, in other words.
+    const heading = [joinTerms(title), joinTerms(kind === "answer" ? anchor : ""), ...topics].map((terms) =>
+      terms.split(" "),
+    );
+    const body = toTerms(toPlainText(section.html));
+
+    const fields = {
+      kind,
+      ...(names.length > 0 && { names }),
+      ...(topics.length > 0 && { topics }),
+      heading: [...new Set([...heading.flat(), ...heading.flatMap(toPairs)])].join(" "),
+      context: joinTerms(parents.join(" ")),
+      body: [...body, ...toPairs(body).filter((pair) => phrases.has(pair))].join(" "),
+    };
+    return { anchor, titles: [...parents, title], text: JSON.stringify(fields) };
+  });
+}
+
+const joinTerms = (html: string) => toTerms(toPlainText(html)).join(" ");
+
+/** The pairs of terms that a page repeats. Most other pairs are accidents, and would only bloat the index. */
+function findPhrases(sections: readonly Section[]): Set<string> {
+  const pairs = sections.flatMap(({ title, html }) => toPairs(toTerms(toPlainText(`${title} ${html}`)))).sort();
+  return new Set(pairs.filter((pair, index) => pair === pairs[index + 1]));
+}
+
+function listTopics(page: string, section: Section, exercises: readonly Exercise[]): string[] {
+  const { level, title } = section;
+  const exercise = exercises.find(({ id }) => page === `exercises/${id}/README.md`);
+  if (exercise) return level === 1 ? [title, ...listLessonTopics(exercise, exercises)] : [];
+  if (/^docs\/(api\/(?!index)|instructor-site\/)/.test(page)) return [];
+
+  const topics = level === 1 ? [title, basename(page.replace("/index.md", ""), ".md")] : [];
+  if (page === "docs/COMMANDS.md") topics.push(...listCommandTopics(section));
+  if (page === "docs/REAL-DATABASES.md") topics.push(title);
+  // "Install" means the course's own "Install and start".
+  if (page === "docs/COURSE.md" && level === 2) topics.push(...title.split(" and "));
+  return topics;
+}
+
+/**
+ * Leaves out the engine's internals, and code blocks, because highlighting them would slow down every start of the dev
+ * server.
+ */
+function selectPublicText(source: string): string {
+  return /^search: false$/m.test(source)
+    ? ""
+    : source.replace(/^## Engine internals$.*|^```.*?^```$|^Source: [^\n]*/gms, "");
+}
