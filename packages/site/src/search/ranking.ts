@@ -4,7 +4,7 @@
  */
 import MiniSearch, { type SearchOptions, type SearchResult } from "minisearch";
 import { type Entry, indexOptions, type Kind } from "./entry.ts";
-import { listParaphrases, toPairs, toTerms } from "./terms.ts";
+import { listParaphrases, toPairs, toSubject, toTerms } from "./terms.ts";
 
 const kindWeights: Readonly<Record<Kind, number>> = {
   answer: 1.5,
@@ -18,6 +18,7 @@ const kindWeights: Readonly<Record<Kind, number>> = {
 };
 const fieldWeights = { heading: 1.5, context: 0.5, body: 1 };
 const bm25 = { k: 1.6, b: 0.5, d: 0 };
+const referenceWeight = 15;
 const pairWeight = 0.4;
 const paraphraseWeight = 0.7;
 /** How much of their scores a page's next two sections add to its best one. */
@@ -56,20 +57,20 @@ export default class SiteSearch {
    * @param path the page that the reader is on
    * @returns the results, best first. The box highlights the keys of their `match`.
    */
-  search(query: string, path = location.pathname): (Entry & { match: object })[] {
-    const terms = toTerms(query);
+  search(input: string, path = location.pathname): (Entry & { match: object })[] {
+    const query = toSubject(input);
     // "Choreography or orchestration" asks for a comparison.
     const hits = this.scoreText(toTerms(query.replace(/ or (.+)/i, " $1 versus")), path);
     const isConcept = hits.some(({ entry }) => entry.kind === "definition" && toTopic(entry.title) === toTopic(query));
 
-    const named = this.findNamed(query.trim(), isConcept, hits, path);
+    const named = this.findNamed(query, isConcept, hits, path);
     // A search for "vote" isn't about the many types and fields of that name.
     const hidesApi = isConcept && !isInReference(path);
     const others = hits.filter(({ entry }) => !named.includes(entry) && !(hidesApi && isInReference(entry.id)));
 
     return [...named, ...spreadOverPages(others, named)].slice(0, maxResults).map((entry) => ({
       ...entry,
-      match: Object.fromEntries(listHighlights(entry, terms).map((word) => [word, []])),
+      match: Object.fromEntries(listHighlights(entry, query).map((word) => [word, []])),
     }));
   }
 
@@ -90,16 +91,20 @@ export default class SiteSearch {
     const code = dropArguments(query).replace(/^this\./, "");
     // "replay" means the command and "Sagas" the lesson, although exercises export those names.
     const isPlainWords = /^([a-z]+|[A-Z][a-z]+s|npm .*)$/.test(query);
-    const isOfOtherExercise = (entry: Entry) => weigh(entry, path) === kindWeights.exerciseApi;
+    const isOfOtherExercise = (entry: Entry) => !isInReference(path) && weigh(entry, path) === kindWeights.exerciseApi;
     const exact = find((name) => name === code).filter((entry) => !(isPlainWords && isOfOtherExercise(entry)));
 
     const onTopic = findTopic(hits, query);
     if (onTopic) return [...new Set(isPlainWords ? [onTopic, ...exact] : [...exact, onTopic])];
     if (exact.length > 0) return exact;
-    return isConcept ? this.findMainSection(query, hits) : find((name) => isDistinctivePrefix(code, name));
+    if (isConcept) return this.findMainSection(query, hits);
+
+    const completions = find((name) => isDistinctivePrefix(code, name));
+    const isOneWord = /^\w+$/.test(query);
+    return completions.length === 0 && isOneWord ? this.findMainSection(query, hits) : completions;
   }
 
-  /** The best section of the lesson that mentions a concept most, or of a guide that does so twice as often. */
+  /** The best section of the lesson that mentions a concept most, or of another page that does so twice as often. */
   private findMainSection(concept: string, hits: readonly Hit[]): Entry[] {
     const terms = toTerms(concept);
     const phrase = terms.length > 1 ? toPairs(terms) : terms;
@@ -108,7 +113,7 @@ export default class SiteSearch {
     const count = (page: readonly Hit[]) =>
       sum(page.map(({ entry }) => (mentions.get(entry.id) ?? 0) * (entry.kind === "lesson" ? 2 : 1)));
 
-    const pages = groupByPage(hits.filter(({ entry }) => entry.kind === "lesson" || entry.kind === "guide"));
+    const pages = groupByPage(hits.filter(({ entry }) => ["lesson", "guide", "answer"].includes(entry.kind)));
     const [best = []] = pages.filter((page) => count(page) > 0).sort((left, right) => count(right) - count(left));
     return best.slice(0, 1).map(({ entry }) => entry);
   }
@@ -120,6 +125,8 @@ export default class SiteSearch {
       .filter(({ size }) => size > 0);
     const pairScores = toPairs(terms).map((pair) => this.scoreTerm(pair));
     const rarity = ({ size }: TermScores) => Math.log(1 + this.entries.length / size);
+    // A word or two, typed in the reference, most likely means one of its entries.
+    const apiBoost = isInReference(path) && terms.length <= 2 ? referenceWeight : 1;
 
     const hits = this.entries.flatMap((entry) => {
       const matches = termScores.filter((scores) => scores.has(entry.id));
@@ -128,7 +135,8 @@ export default class SiteSearch {
       const scoreIn = (scores: TermScores) => scores.get(entry.id) ?? 0;
       const relevance = sum(matches.map(scoreIn)) + pairWeight * sum(pairScores.map(scoreIn));
       const coverage = sum(matches.map(rarity)) / sum(termScores.map(rarity));
-      return { entry, score: relevance * coverage * weigh(entry, path) };
+      const weight = weigh(entry, path) * (isInReference(entry.id) ? apiBoost : 1);
+      return { entry, score: relevance * coverage * weight };
     });
     return hits.sort(byScore);
   }
@@ -173,11 +181,10 @@ const pageOf = ({ id }: Entry) => id.replace(/#.*/, "");
 const exerciseOf = (url: string) => /\/exercises\/(\d\d)-/.exec(url)?.[1];
 const isInReference = (url: string) => url.includes("/api/");
 
-/** The reader's own exercise comes before others, and someone who searches from the reference wants its entries. */
+/** The reader's own exercise comes before others. */
 function weigh({ id, kind }: Entry, path: string): number {
   const isOwnExercise = kind === "exerciseApi" && exerciseOf(id) === exerciseOf(path);
-  const weight = isOwnExercise ? 1.5 * kindWeights.api : kindWeights[kind];
-  return isInReference(id) && isInReference(path) ? 10 * weight : weight;
+  return isOwnExercise ? 1.5 * kindWeights.api : kindWeights[kind];
 }
 
 /** `npm run grade` for `npm run grade -- 01`, and `ctx.send` for `ctx.send(to, message)`. */
@@ -222,8 +229,9 @@ function spreadOverPages(hits: readonly Hit[], named: readonly Entry[]): Entry[]
   return adjusted.sort(byScore).map(({ entry }) => entry);
 }
 
-/** The words of an entry's titles that match the query. The box would also mark a short one inside other words. */
-function listHighlights({ title, titles }: Entry, terms: readonly string[]): string[] {
-  const words = [...titles, title].join(" ").match(/\w+-phase( commit| locking)?|\w{3,}/g) ?? [];
+/** The query's words, also as an entry's titles spell them. The box would also mark a short one inside other words. */
+function listHighlights({ title, titles }: Entry, query: string): string[] {
+  const terms = toTerms(query);
+  const words = [...titles, title, query].join(" ").match(/\w+-phase( commit| locking)?|\w{3,}/g) ?? [];
   return words.filter((word) => toTerms(word).some((term) => terms.includes(term)));
 }

@@ -29,7 +29,7 @@ const expansions = new Map([
   ["gc", "garbage collection"],
   ["kv", "key value"],
   ["llm", "language model"],
-  ["mvcc", "multi version concurrency control"],
+  ["mvcc", "multiversion concurrency control"],
   ["occ", "optimistic concurrency control"],
   ["si", "snapshot isolation"],
   ["ssi", "serializable snapshot isolation"],
@@ -116,7 +116,7 @@ function toWords(text: string): string[] {
 
 /** The stems of the words that carry meaning, in order. */
 export function toTerms(text: string): string[] {
-  let words = toWords(text.replace(/\b(non|pre)-/gi, "$1")).join(" ");
+  let words = toWords(text.replace(/\b(multi|non|pre)-/gi, "$1")).join(" ");
   for (const [compound, phrase] of Object.entries(compounds)) words = words.replace(phrase, compound);
 
   return toWords(words)
@@ -124,6 +124,14 @@ export function toTerms(text: string): string[] {
     .filter((word) => !fillers.has(word))
     .map(stem)
     .map((term) => synonyms.get(term) ?? term);
+}
+
+/** "How does X work?", "What does X mean?" and "Define X" all ask about X. */
+export function toSubject(query: string): string {
+  return query
+    .trim()
+    .replace(/^(?:how|why|what) (?!do I |does it )(.+) (?:works?|means?)\W*$/i, "$1")
+    .replace(/^(define|(definition|meaning|examples?) of) /i, "");
 }
 
 /** Each two neighboring terms as one, so that "write skew" counts for more than "write" and "skew". */
