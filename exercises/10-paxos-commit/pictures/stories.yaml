@@ -296,11 +296,10 @@ compare-partition:
       **Both vote Yes** (`prepared`), and two of the three acceptors store the votes.
     8 decides to commit: >
       **The decision reaches only rm1,** which commits.
-    11 times out: >
-      **rm2 keeps its locks, and retries.** With a leader and two acceptors on its side, it could finish. Alone, it has
-      to wait.
+    end: >
+      **rm2 keeps its locks.** With a leader and two acceptors on its side, it could finish. Alone, it has to wait.
   spans: { rm1 0-10: locked, rm2 4-: locked }
-  notes: { 11: "" }
+  skip: [11]
   ending: stuck
   lanes: [l0, a1, a2, a3, rm1, rm2]
   groups: { leader: [l0], acceptors: [a1, a2, a3], participants: [rm1, rm2] }
