@@ -86,7 +86,7 @@ test("passing code gets the same questions each time, with folded answers", asyn
   };
   const questions = await ask();
   expect(questions?.join()).toMatch(
-    /shop\.ts:\d+.*only once.*<del>.*<details name="answer"><summary>Answer: one such run/s,
+    /shop\.ts:\d+.*only once.*<del>.*<details name="answer" data-edit="[^"]*shop\.ts:\d+[^"]*"><summary>Answer: one such run/s,
   );
   expect(await ask()).toEqual(questions);
   expect((await inThisProcess("review", "00", "--questions")).err).toContain("--questions needs a student's folder");
