@@ -50,7 +50,10 @@ export function listTopics(report: Report, { task, standings, misconceptions }: 
   return topics.sort((left, right) => right.count - left.count).slice(0, maxTopics);
 }
 
-const hasRules = (lesson: Lesson) => Object.keys(lesson.rules).length > 0;
+/** A failure can cite a rule only through a step or the table of citations. */
+function hasRules({ rules, steps, citations = [] }: Lesson): boolean {
+  return Object.keys(rules).length > 0 && steps.length + citations.length > 0;
+}
 
 function nameTopic(lesson: Lesson, rules: readonly number[], { run, title, visibility }: RequirementRecord) {
   // An instructor's lesson needn't have rules. The titles are from its test files.
