@@ -37,6 +37,12 @@ it.each(["\n", "\r\n"])("an explanation goes on after a figure, with the line en
   expect(recipe).toBe("Set a timer.");
 });
 
+it("a terminal gets no emphasis, while code and names keep their underscores", () => {
+  expect(toStory({ text: "It's _in doubt_ about `_from` and max_age." })).toBe(
+    "It's in doubt about `_from` and max_age.",
+  );
+});
+
 it("a section between two steps belongs to the later one", () => {
   expect(parseSteps(lesson).map(({ prelude }) => prelude.map(({ heading }) => heading))).toEqual([
     [],

@@ -277,6 +277,11 @@ export function findPosition(
   return { step: describeStep(steps, number), number, brokenSteps, warning };
 }
 
+/** Ends a failure's report. A step's title would read as a diagnosis, and may name a fault the run lacks. */
+export function describePosition({ number, warning }: LessonPosition): string {
+  return warning ?? `You're at step ${number}.`;
+}
+
 function describeStep(steps: Lesson["steps"], number: number): string {
   return `Step ${number} of ${steps.length}: ${itemAt(steps, number - 1).title}`;
 }

@@ -8,6 +8,7 @@ import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
 import {
+  describePosition,
   type Explanation,
   explain,
   type Feedback,
@@ -251,8 +252,7 @@ export function positionText(feedback: Feedback): string {
 function positionLines({ next, position }: Feedback): string[] {
   if (!position) return [];
 
-  // Below a failure, the step's title would read as its diagnosis, and may name a fault that its run doesn't have.
-  if (next === "fix") return [position.warning ?? `You're at step ${position.number}.`];
+  if (next === "fix") return [describePosition(position)];
   return [bold(position.step), ...(position.warning ? [position.warning] : [])];
 }
 

@@ -53,7 +53,7 @@ it("Vitest keeps the finished steps green, and draws only the run of the current
   expect(out).toMatch(
     / +coordinator .*\n(.*[│├┤].*\n)+.*\nAt the start, the nodes ran the lines with ▌.*\n( +(\d+|↑) .*\n)+\nTo fix: silence: /,
   );
-  expect(out).toMatch(/\nTo fix: silence: .*\nRule 4: .*\nHint: .*\nYou are at step 3 of 5: Silence is a No\n/);
+  expect(out).toMatch(/\nTo fix: silence: .*\nRule 4: .*\nHint: .*\nYou're at step 3\.\n/);
   expect(workbook("hint", "01", "silence", "--level", "3").out).toContain("--checkpoint 3");
 });
 

@@ -157,7 +157,7 @@ describe("a learner who has reached step 6", () => {
     expect(gradeText(broken, target)).not.toMatch(/step 6/i);
     expect(readCourseStatus(root).exercises.find(({ id }) => id === exercise)?.step).toMatch(/^Step 6 of/);
     expect(advise({ exercise, target, records: broken, isComplete: true })).toContainEqual(
-      expect.stringContaining("You are at step 6 of"),
+      expect.stringContaining("Steps 2 and 3 passed before"),
     );
     expect(findStepToOffer(exercise)).toBe(6);
   });

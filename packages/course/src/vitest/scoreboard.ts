@@ -7,6 +7,7 @@ import { basename } from "node:path";
 import { type GradeSettings, type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
 import {
+  describePosition,
   type Explanation,
   failedToLoad,
   formatCauseLine,
@@ -223,7 +224,14 @@ export function advise(
   if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines, vanishedWork].filter(isText);
 
   const verdict = `To fix: ${record.id}: ${record.message}`;
-  return [aside, ...run, verdict, ...fileLines, ...describeCause(failure), ...whereabouts].filter(isText);
+  return [
+    aside,
+    ...run,
+    verdict,
+    ...fileLines,
+    ...describeCause(failure),
+    position && describePosition(position),
+  ].filter(isText);
 }
 
 /** The lines that follow a failure's verdict. */
