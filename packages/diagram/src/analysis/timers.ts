@@ -8,7 +8,7 @@ import { findStuckNodes } from "./verdict.ts";
 interface TimerHistory {
   /** For each step, the timers that it sets or cancels. Cancelling one that isn't running changes nothing. */
   readonly changes: readonly (readonly string[])[];
-  /** For each node that ends without a timer, the step in which its last one fired or was cancelled, or it restarted. */
+  /** For each node that ends without a timer, the step that left it so: a timeout, a cancellation or a restart. */
   readonly lastTimers: ReadonlyMap<NodeId, readonly [step: number, text: string]>;
 }
 
