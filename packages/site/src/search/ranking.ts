@@ -90,7 +90,7 @@ export default class SiteSearch {
 
     const code = dropArguments(query).replace(/^this\./, "");
     // "replay" means the command and "Sagas" the lesson, although exercises export those names.
-    const isPlainWords = /^([a-z]+|[A-Z][a-z]+s|npm .*)$/.test(query);
+    const isPlainWords = /^([a-z]+|[A-Z][a-z]+(?<!s)s|npm .*)$/.test(query);
     const isOfOtherExercise = (entry: Entry) => !isInReference(path) && weigh(entry, path) === kindWeights.exerciseApi;
     const exact = find((name) => name === code).filter((entry) => !(isPlainWords && isOfOtherExercise(entry)));
 

@@ -70,6 +70,7 @@ describe("a long page", () => {
   it("shows section titles, opens a linked section, and keeps one open at a time", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/glossary.html#in-doubt"), { waitUntil: "networkidle" });
+    await page.locator("details[open]").waitFor();
     expect(await openTitles(page)).toEqual(["in doubt"]);
     await page.locator("summary", { hasText: "quorum" }).click();
     await page.waitForURL("**/glossary.html#quorum");
