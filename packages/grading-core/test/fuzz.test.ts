@@ -159,5 +159,5 @@ it("stress sizes exceed the numbers in the code, up to the limit on nodes", asyn
     expect(status).toBe("passed");
     return sizes.reduce((most, size) => Math.max(most, size));
   };
-  expect([await largest([]), await largest([32]), await largest([16, 500, 60_000])]).toEqual([4, 40, 20]);
+  expect([await largest([]), await largest([16, 32]), await largest([16, 500, 60_000])]).toEqual([4, 40, 20]);
 });

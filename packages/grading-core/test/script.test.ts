@@ -138,3 +138,20 @@ describe("after a script", () => {
     expect(violation?.steps).toBe(2);
   });
 });
+
+it("a node isn't blocked if only one order of the messages in flight lets it decide", async () => {
+  const createReceiver = (ctx: Context) => {
+    const senders: NodeId[] = [];
+    const onHello = (from: NodeId) => {
+      senders.push(from);
+      if (senders.join() === "c,b,a") ctx.decide("commit");
+    };
+    return { onHello };
+  };
+  const greet = (ctx: Context) => ({ onStart: () => ctx.send("receiver", { type: "hello" }) });
+  const nodes = { receiver: createReceiver, a: greet, b: greet, c: greet };
+  const race = defineCluster("race", () => ({ nodes, inFlightCap: 3 }))({});
+
+  const violation = await nextDecision(race, "multiset", await playScript(race, "multiset", []));
+  expect(violation?.steps).toBe(3);
+});

@@ -9,6 +9,7 @@ import type { ExplorationMatchers } from "../src/requirements/matchers.ts";
 import { runTestCase } from "../src/requirements/run-test-case.ts";
 import type { RequirementBody, TestCase } from "../src/requirements/test-case.ts";
 import { ownNodes } from "../src/searches/trusted-searches.ts";
+import type { Depth } from "../src/settings.ts";
 
 /** The `expect` that a requirement's body gets. */
 export const expectResult = expect as unknown as (result: object) => ExplorationMatchers<void>;
@@ -20,6 +21,7 @@ interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick
   readonly points?: number;
   readonly setting?: string;
   readonly target?: Target;
+  readonly depth?: Depth;
 }
 
 /** Returns a function that grades the clusters that `build` makes by one requirement. */
@@ -36,8 +38,9 @@ export function createGrader(build: (params: never) => Cluster) {
       progress: () => () => {},
       reportSlowness,
     } as unknown as Platform);
-    const graded = { target, setting };
-    const testCase = { exercise: "toy", visibility, title: "", options: { id: "a", points }, graded, settings: {} };
+    const graded = { target, setting, depth: options.depth };
+    const settings = { version: "1" };
+    const testCase = { exercise: "toy", visibility, title: "", options: { id: "a", points }, graded, settings };
     return runTestCase(testCase as unknown as TestCase, body, new AbortController().signal).finally(restore);
   };
 }

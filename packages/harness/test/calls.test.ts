@@ -181,6 +181,13 @@ describe("a call", () => {
     );
   });
 
+  it("is rejected if its timeout is NaN", async () => {
+    const stage = await startCall({ timeoutMs: Number.NaN });
+    expect(stage.run.steps[0]?.failure).toMatchInlineSnapshot(
+      `"a call's timeoutMs is NaN; pass a number of milliseconds, 0 or more"`,
+    );
+  });
+
   it("differs from ctx.send, which discards the handler's return value", async () => {
     const stage = new Stage({
       a: (ctx) => ({ onStart: () => ctx.send("bank", { type: "charge" }) }),

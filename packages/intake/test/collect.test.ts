@@ -96,6 +96,7 @@ test("archives are read without unpacking, which guards against path traversal, 
   expect(up).toMatchObject({ status: "refused", reasons: [{ code: "escaping-entry", at: join(from, "up.zip") }] });
   expect(bomb).toMatchObject({
     status: "refused",
+    source: join(from, "bomb.zip"),
     leftOut: [{ path: "shop.ts", reason: { code: "too-large", max: 262144 } }],
   });
   expect(link).toMatchObject({ status: "refused", leftOut: [{ path: "shop.ts", reason: { code: "link-or-device" } }] });

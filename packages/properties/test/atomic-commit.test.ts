@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import {
   aFirstNoStands,
   agreement,
+  announcesOwnDecision,
   asksEveryNode,
   commitNeedsEveryYes,
   decidesWithoutTimeout,
@@ -31,6 +32,15 @@ describe("atomic commitment", () => {
     expect(violationAfter(agreement, decide("p1", "commit"), decide("p2", "abort"))).toBe(
       "p1 committed, but p2 aborted",
     );
+  });
+
+  it("AC1 allows all nodes to abort", () => {
+    expect(violationAfter(agreement, decide("p1", "abort"), decide("p2", "abort"))).toBeUndefined();
+  });
+
+  it("a goal's name, which identifies it in stored results, says the outcome", () => {
+    expect(everybody(eventually, "abort").name).toBe("an abort by every process");
+    expect(everybody(eventually, "commit").name).toBe("a commit by every process");
   });
 
   it("AC2 is violated by a node that changes its decision after a crash", () => {
@@ -112,6 +122,14 @@ describe("the property on inquiries", () => {
     );
   });
 
+  it("counts only inquiries, and only those of the nodes that have to ask", () => {
+    const others = Array.from({ length: 9 }, () => send("p2", "coordinator", { type: "inquiry" }));
+    const ack = send("p1", "p2", { type: "ack" });
+
+    expect(violationOf(rule, nodes, others)).toBeUndefined();
+    expect(violationOf(rule, nodes, [ack, ...ask("coordinator", 9)])).toMatch(/but not to p2/);
+  });
+
   it("resets its counts after a crash", () => {
     const life = [...ask("coordinator", 8), { kind: "crash", node: "p1" } as const];
     expect(violationOf(rule, nodes, [...life, ...life])).toBeUndefined();
@@ -148,6 +166,29 @@ describe("a decision message", () => {
     expect(violationAfter(one, tell("p1"), tell("p2", "abort"))).toBe(
       "coordinator sent the decision commit first, and the decision abort later",
     );
+  });
+});
+
+describe("an announcement of the outcome", () => {
+  const rule = announcesOwnDecision(["coordinator"]);
+
+  it.each([
+    ["commit", "abort", { type: "doCommit" }],
+    ["commit", "abort", decision("commit")],
+    ["commit", "abort", { type: "stateReply", state: "committed" }],
+    ["abort", "commit", { type: "abort" }],
+    ["abort", "commit", decision("abort")],
+    ["abort", "commit", { type: "stateReply", state: "aborted" }],
+  ] as const)("may say %s unless its sender has decided %s: %j", (announced, other, message) => {
+    const announce = send("p1", "p2", message);
+
+    expect(violationAfter(rule, decide("p2", other), announce, decide("p1", announced), announce)).toBeUndefined();
+    expect(violationAfter(rule, decide("p1", other), announce)).toMatch(`p1 decided ${other}, and then told p2`);
+  });
+
+  it("may be the presumed one at a node that is allowed to forget", () => {
+    const presumption = send("coordinator", "p1", decision("abort"));
+    expect(violationAfter(rule, decide("coordinator", "commit"), presumption)).toBeUndefined();
   });
 });
 

@@ -24,6 +24,11 @@ describe("effects", () => {
     expect(noEffectTwice.check(after(shipped, shipped))).toBe('shop did the same thing twice: {"shipped":7}');
   });
 
+  it.each(["bank", "warehouse"])("count as repeated although the %s has emitted in between", (other) => {
+    const shipped = emit("shop", { shipped: 7 });
+    expect(noEffectTwice.check(after(shipped, emit(other, "busy"), shipped))).toMatch(/^shop did the same thing twice/);
+  });
+
   it("satisfy a goal only at the node that it names", () => {
     const goal = effect(eventually, "the order is shipped", "shop", { shipped: 7 });
     expect(goal.reached(after(emit("other", { shipped: 7 })))).toBe(false);

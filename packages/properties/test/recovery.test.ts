@@ -1,4 +1,4 @@
-import { eventually, type Observed, sometimes } from "@workbook/harness";
+import { eventually, lookalike, type Observed, sometimes } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import {
   allYes,
@@ -6,6 +6,7 @@ import {
   assignmentsUpTo,
   commitPoint,
   constantVote,
+  drawVoters,
   endsItsDuty,
   everybodyLearnsIfOneCanAnswer,
   everybodyUpIsInDoubt,
@@ -46,6 +47,29 @@ describe("votes", () => {
       ["no", "no"],
     ]);
     expect(allYes(2)).toEqual(["yes", "yes"]);
+  });
+
+  const rng = {
+    size: (max: number) => max,
+    below: () => 1,
+    oneOf: <T>(items: readonly T[]) => items[0]!,
+    inTurn: <T>(items: readonly T[]) => items.at(-1)!,
+  };
+
+  it("are chosen at random for a small cluster, and in turn for a large one, which gets confusable names", () => {
+    const large = drawVoters({ ...rng, isLargeCluster: true }, 3, 3);
+
+    expect(drawVoters(rng, 3, 3)).toEqual({ votes: allYes(3), names: ["p1", "p2", "p3"] });
+    expect(large.votes).toEqual(["no", "yes", "yes"]);
+    expect(large.names.toSorted()).toEqual([0, 1, 2].map((index) => lookalike("p", index)).sort());
+  });
+
+  it.each([
+    ["none", ["yes", "yes", "yes"]],
+    ["one", ["yes", "no", "yes"]],
+    ["many", ["no", "no", "yes"]],
+  ] as const)("include the requested No votes: %s", (noes, votes) => {
+    expect(drawVoters({ ...rng, oneOf: rng.inTurn }, 3, 3, noes).votes).toEqual(votes);
   });
 
   it("must not change, even across crashes", () => {
@@ -90,6 +114,11 @@ describe("the commit point", () => {
     );
   });
 
+  it("doesn't take another message for a Yes", () => {
+    const early = [heard("p1"), deliver("coordinator", "p2", { type: "inquiry" }), stable("coordinator")];
+    expect(violationOf(rule, nodes, [...early, heard("p2"), tell("p1", "commit")])).toMatch(/^coordinator told p1/);
+  });
+
   it("isn't required for an abort", () => {
     expect(violationOf(rule, nodes, [heard("p1"), tell("p1", "abort")])).toBeUndefined();
   });
@@ -119,6 +148,11 @@ describe("forced writes", () => {
     expect(violationOf(rule, nodes, [...begun, force("coordinator")])).toMatch(/^coordinator forced its log 2 times/);
   });
 
+  it("are still counted after a participant's vote", () => {
+    const events = [force("p1"), vote("p1", "yes"), force("p1"), force("p1")];
+    expect(violationOf(rule, nodes, events)).toMatch(/^p1 forced its log 3 times/);
+  });
+
   it("are counted until the acks", () => {
     const participant = [force("p1"), force("p1"), ack("p1"), force("p1")];
     expect(violationOf(rule, nodes, participant)).toBeUndefined();
@@ -139,6 +173,16 @@ describe("a coordinator that has logged its end record", () => {
     expect(violationOf(rule, nodes, [...ended, inquiry, tell("p1", "abort")])).toBeUndefined();
     const unasked = [...ended, inquiry, heard("p2"), tell("p2", "abort")];
     expect(violationOf(rule, nodes, unasked)).toMatch(/^coordinator sends a decision to p2, which has not asked/);
+  });
+
+  it("doesn't announce the decision after a restart, even if it was asked before", () => {
+    const back = [...ended, inquiry, crash("coordinator"), restart("coordinator")];
+    expect(violationOf(rule, nodes, [...back, tell("p1", "commit")])).toMatch(/which has not asked/);
+  });
+
+  it("isn't finished by any other record", () => {
+    const written: Observed = { kind: "write", node: "coordinator", record: { type: "commit" } };
+    expect(reaches(goal, nodes, [written, stable("coordinator")])).toBe(false);
   });
 
   it("makes no further decision", () => {
@@ -224,6 +268,11 @@ describe("if only participants that voted Yes are up", () => {
     expect(reaches(stuck, nodes, [...waiting, told, decide("p1", "commit"), ...back])).toBe(true);
     expect(reaches(stuck, nodes, [...waiting, told, stable, decide("p1", "commit"), ...back])).toBe(false);
     expect(reaches(stuck, nodes, [...waiting, told, decide("p1", "commit"), stable, ...back])).toBe(false);
+  });
+
+  it("a duplicate of a recorded decision needn't be recorded again", () => {
+    const known = [...waiting, told, stable, decide("p1", "commit")];
+    expect(reaches(stuck, nodes, [...known, told, crash("p1"), restart("p1")])).toBe(false);
   });
 
   it("a node may have voted Yes if it comes back with a log", () => {

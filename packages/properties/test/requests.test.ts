@@ -1,6 +1,6 @@
 import type { Observed } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
-import { everyRequestAnswered, repeatsOnlyAfterWaiting } from "../src/index.ts";
+import { asksAgain, everyRequestAnswered, repeatsOnlyAfterWaiting } from "../src/index.ts";
 import { deliver, reaches, send, violationOf } from "./support.ts";
 
 describe("a request", () => {
@@ -60,5 +60,20 @@ describe("a request", () => {
 
   it("may be retried after its sender crashes", () => {
     expect(violationAfter(order(1), receipt(1), { kind: "crash", node: "customer" }, order(1))).toBeUndefined();
+  });
+});
+
+describe("a client that is told to try later", () => {
+  const { eventually, sometimes } = asksAgain("customer", "busy");
+  const busy = (to: string) => send("shop", to, { type: "busy" });
+
+  it.each<[string, Observed[], boolean]>([
+    ["owes a request", [busy("customer")], true],
+    ["owes none once it has asked again", [busy("customer"), send("customer", "shop", { type: "order" })], false],
+    ["owes none after another reply", [busy("customer"), send("shop", "customer", { type: "receipt" })], false],
+    ["is the only one to owe a request", [busy("neighbour")], false],
+  ])("%s", (_, events, owesRequest) => {
+    expect(reaches(eventually[0]!, [], events)).toBe(!owesRequest);
+    expect(reaches(sometimes[0]!, [], events)).toBe(owesRequest);
   });
 });

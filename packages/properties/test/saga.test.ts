@@ -91,6 +91,11 @@ describe("the saga guarantee", () => {
     );
   });
 
+  it("keeps a violation although a legal action follows it in the same compaction", () => {
+    const compaction: Observed = { kind: "compact", node: "service", records: ["s refund", "s reserve"] };
+    expect(violationOf(guarantee, compaction)).toMatch(/^refund took effect, but charge had not/);
+  });
+
   it("checks each saga separately", () => {
     const events = [force("reserve", "a"), force("reserve", "b"), force("charge", "b"), force("release", "a")];
     expect(violationOf(guarantee, ...events)).toBeUndefined();

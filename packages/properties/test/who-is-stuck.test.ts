@@ -1,6 +1,6 @@
 import { eventually, type Goal, type Observed } from "@workbook/harness";
 import { expect, it } from "vitest";
-import { answersOnceDecided, everybody, everybodyDecides, everybodyUpDecides } from "../src/index.ts";
+import { answersOnceDecided, everybody, everybodyDecides, everybodyUpDecides, everybodyUpDecidesButForTotalFailure } from "../src/index.ts";
 import { decide, deliver } from "./support.ts";
 
 const nodes = ["p1", "p2", "p3", "p4"];
@@ -19,6 +19,7 @@ it("a missing decision names the nodes that owe it, and counts them if they are 
 it("a node that may stay down is not called stuck", () => {
   const crash: Observed = { kind: "crash", node: "p2" };
   expect(clauseAfter(everybodyUpDecides(eventually), crash)).toBe("p1, p3 and p4 never decide");
+  expect(clauseAfter(everybodyUpDecidesButForTotalFailure(eventually, ["p1", "p2"]), crash)).toBe("p1 never decides");
 });
 
 it("a node with the other decision is not called undecided", () => {

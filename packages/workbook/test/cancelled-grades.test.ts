@@ -28,7 +28,9 @@ const files = Object.assign(new EventEmitter(), { close: async () => {} });
 let onEvent: (event: string) => void;
 /** Called after each grade that ran to its end. */
 let onFinished: () => void;
-/** If set, a grade reports nothing from its first hidden requirement on, until this resolves. */
+/** What the real grader has reported, in order: "failure", or the visibility of a requirement that has ended. */
+let reported: string[];
+/** If set, the command gets no record from the first hidden requirement on, until this resolves. */
 let stall: (() => Promise<void>) | undefined;
 
 vi.mock("@workbook/course/internal/watch-sources", () => ({
@@ -48,12 +50,14 @@ vi.mock("@workbook/grading/run", async (importOriginal) => {
       if (!signal?.aborted) onEvent(record.id);
     };
     const holdOrCount: typeof onRecord = (record) => {
+      reported.push(record.visibility);
       const isHeld = stall && (record.visibility === "hidden" || heldRecords.length > 0);
       if (isHeld) heldRecords.push(record);
       else countRecord(record);
     };
     const onFailure: typeof early.onFailure = (...args) => {
-      if (heldRecords.length === 0) early.onFailure?.(...args);
+      reported.push("failure");
+      early.onFailure?.(...args);
     };
 
     const running = original.runRequirements(settings, holdOrCount, signal, { ...early, onFailure }, ...rest);
@@ -80,6 +84,7 @@ beforeEach(() => {
   files.removeAllListeners();
   onEvent = () => {};
   onFinished = () => {};
+  reported = [];
   stall = undefined;
   rmSync(json, { force: true });
 });
@@ -222,14 +227,16 @@ it("a grade survives the duplicate of Ctrl-C that npm forwards", async () => {
   expect({ code, isStillHandled }).toEqual({ code: 130, isStillHandled: true });
 });
 
-it("the failing run of step 1 is printed before a hidden requirement's result, and only once", async () => {
+it("the failing run of step 1 is known before a hidden result, and printed once without it", async ({ task }) => {
   write("forgets-what-it-shipped");
   let earlyOutput = "";
   stall = async () => {
-    await vi.waitUntil(() => readOutput().includes("hint:"), 120_000);
+    await vi.waitUntil(() => readOutput().includes("hint:"), task.timeout);
     earlyOutput = readOutput();
   };
   const { out } = await grade();
+  expect(reported.find((event) => event !== "public")).toBe("failure");
+  expect(reported).toContain("hidden");
   expect(earlyOutput).toMatch(
     /Step 1 of 1.*\(once\)[\s\S]*order 1[\s\S]*✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:/,
   );

@@ -17,10 +17,17 @@ const id = "01-two-phase-commit";
 
 describe("the protocols of a class's edition", () => {
   let edition: string;
+  let files: Record<string, string>;
   beforeAll(async () => {
     edition = createTempFolder("edition-");
-    writeFiles(edition, await sealProtocols(root, ["00-warm-up", id]));
-  }, 60_000);
+    files = await sealProtocols(root, ["00-warm-up", id]);
+    writeFiles(edition, files);
+  });
+
+  // The tests of pages and editions rely on this when they mock sealing.
+  it("are one JSON file for each exercise, and no page", () => {
+    expect(Object.keys(files)).toEqual(["exercises/00-warm-up/black-boxes.json", `exercises/${id}/black-boxes.json`]);
+  });
 
   it("are the course's protocols, with numbers instead of names", () => {
     const all = readBlackBoxes(root, id);

@@ -17,7 +17,7 @@ test.for(names)(
   "with %s, the grader and the library reach what an unreduced search does",
   { timeout: 0 },
   async (scenario) => {
-    const counts = { compared: 0, reduced: 0, violated: 0, withoutVerdict: 0 };
+    const counts = { compared: 0, declined: 0, reduced: 0, violated: 0, withoutVerdict: 0 };
 
     const property = fc.asyncProperty(programs, async (program) => {
       const searches = new Searches(program, scenario);
@@ -31,7 +31,8 @@ test.for(names)(
 
       const reachedByLibrary = await searches.library();
       if (reachedByLibrary === "bounded") counts.withoutVerdict++;
-      else if (reachedByLibrary) expect(reachedByLibrary, "the library's search").toEqual(expected);
+      else if (reachedByLibrary === undefined) counts.declined++;
+      else expect(reachedByLibrary, "the library's search").toEqual(expected);
 
       counts.compared++;
       if (expected === "violated") counts.violated++;
@@ -42,6 +43,8 @@ test.for(names)(
 
     // The library checks some programs as service code, which has many more states.
     expect(counts.withoutVerdict).toBeLessThanOrEqual(counts.compared / 5);
+    // It may decline only the programs that `mayBeDeclined` names, and those mustn't be all that was generated.
+    expect(counts.declined + counts.withoutVerdict).toBeLessThan(counts.compared);
 
     // A search that reduces nothing would pass, too.
     if (scenario === "symmetry" || scenario === "spent messages") expect(counts.reduced).toBeGreaterThan(0);

@@ -52,6 +52,7 @@ const linearizable: [about: string, operations: string, initial?: Initial][] = [
   ["two keys", "a[0-1] w x 1, a[2-3] w y 2, b[4-5] r y 2, b[6-7] r x 1"],
   ["times that are equal in two sessions", "a[0-5] w x 1, b[5-6] r x -"],
   ["times that are equal in one session", "a[0-5] w x 1, a[5-6] r x 1, a[6-6] w x 2, a[6-7] r x 2"],
+  ["calls of one session that begin at the same time, listed backwards", "a[5-6] r x 1, a[5-5] w x 1"],
   ["nothing that is written", "a[0-1] w x 1, a[2-3] w x -, b[4-5] r x -"],
   ["texts and numbers", "a[0-1] w x one, b[2-3] r x one, b[4-5] c x one 1, b[6-7] r x 1"],
 ];
