@@ -87,7 +87,7 @@ describe("a run that doesn't fit", () => {
 
   it("shows every fault that has room, and counts the others", () => {
     const few = toText(new QueueRun().poll(3, true).loseJob().poll(20).trace(), { atMost: 12 });
-    expect(few.match(/the network drops/g)).toHaveLength(3);
+    expect(few.match(/ poll .*the network drops it/g)).toHaveLength(3);
     const many = toText(new QueueRun().poll(40, true).loseJob().poll(20).trace(), { atMost: 12 });
     const counted = Number(/with (\d+) drops/.exec(many)?.[1]);
     expect(counted + (many.match(/the network drops/g)?.length ?? 0)).toBe(40);

@@ -139,6 +139,7 @@ describe("a stress run whose bound ends its overtime", () => {
         return { onStart: tick, onTimer: tick };
       },
     },
+    inFlightCap: 1,
   }));
   const faults = { ...calm, crashLoop: 0, sleepMs: 0 };
 

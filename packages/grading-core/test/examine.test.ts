@@ -1,7 +1,8 @@
 /** The grade of a plain function: which answers fail, and which call the report shows. */
-import { type Context, defineCluster, type NodeId, todo } from "@workbook/harness";
+import { type Context, defineCluster, type Executor, type NodeId, type StepResult, todo } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
 import { expect, it } from "vitest";
+import { Examinee } from "../src/calls/examinee.ts";
 import type { FunctionTest } from "../src/calls/function-test.ts";
 import { createGrader, expectResult } from "./support.ts";
 
@@ -85,4 +86,12 @@ it("a function that keeps state between calls fails, even if its first answer is
 
 it("a function that reaches a todo is not started, whatever its other answers", async () => {
   expect(await gradeCount("unfinished", [4], [4, 7])).toMatchObject({ status: "not-started", points: 0 });
+});
+
+it("a smaller input is tried on freshly loaded modules, so that its replay fails in the same way", async () => {
+  const execute: Executor["execute"] = async (requests) =>
+    requests.map(({ fresh }) => ({ effects: [{ kind: "emit", observation: { fresh } }] }) as unknown as StepResult);
+
+  const { answer } = await new Examinee(counter({ name: "correct" }), { execute }).ask({ type: "count" });
+  expect(answer).toEqual({ fresh: true });
 });

@@ -143,6 +143,7 @@ it("the last fuzzing trials have extreme faults, and alternate between small and
 });
 
 it("stress sizes exceed the numbers in the code, up to the limit on nodes", async () => {
+  const runCounts: number[] = [];
   const largest = async (numbers: readonly number[]) => {
     const sizes: number[] = [];
     const body: RequirementBody = async ({ fuzz }) => {
@@ -153,11 +154,15 @@ it("stress sizes exceed the numbers in the code, up to the limit on nodes", asyn
           always: [always("seen", ({ nodes }) => void sizes.push(nodes.length - 1))],
         };
       };
-      expectResult(await fuzz({ clusters: 1, faults: calm, draw })).toHold();
+      const result = await fuzz({ clusters: 1, faults: calm, draw });
+      runCounts.push(result.runs.length);
+      expectResult(result).toHold();
     };
     const { status } = await grade(body, { capacities: numbers });
     expect(status).toBe("passed");
     return sizes.reduce((most, size) => Math.max(most, size));
   };
   expect([await largest([]), await largest([16, 32]), await largest([16, 500, 60_000])]).toEqual([4, 40, 20]);
+  // Each size that was tried adds its runs to the result.
+  expect(runCounts).toEqual([58, 58 + 2 * 32, 58 + 32]);
 });

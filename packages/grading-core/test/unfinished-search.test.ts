@@ -1,11 +1,16 @@
-/** What decides the grade after a search that didn't finish: the search for a witness, and single random runs. */
-import { type Context, defineCluster, type Faults, none, sometimes } from "@workbook/harness";
+/**
+ * What decides the grade after a search that didn't finish: widening, the search for a witness, and random runs.
+ *
+ * @module-tag thorough
+ */
+import { always, type Context, decisions, defineCluster, type Faults, none, sometimes } from "@workbook/harness";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { afterAll, describe, expect, it } from "vitest";
 import { type Platform, providePlatform } from "../src/platform.ts";
 import { ownNodes } from "../src/searches/trusted-searches.ts";
 import { WorkBudget } from "../src/searches/work-budget.ts";
 import { LongRun, type SearchSpec } from "../src/unbounded/long-run.ts";
+import { Widening } from "../src/unbounded/widening.ts";
 import { findWitness } from "../src/unbounded/witness-search.ts";
 
 afterAll(providePlatform({ surroundings: nodeHostEnvironment, turn: async () => {} } as Platform));
@@ -19,7 +24,7 @@ const pair = defineCluster("pair", ({ hasTimeout }: { hasTimeout: boolean }) => 
         ctx.emit("working");
         ctx.setTimer("work", 10);
       },
-      onTimer() {
+      onTimer(this: { ticks: number }) {
         if (++this.ticks < 30) return ctx.setTimer("work", 10);
 
         ctx.send("follower", { type: "commit" });
@@ -37,11 +42,40 @@ const pair = defineCluster("pair", ({ hasTimeout }: { hasTimeout: boolean }) => 
   inFlightCap: 4,
 }));
 
+/** One node that counts its ticks forever, in a field that has the node's name. */
+const ticking = defineCluster("ticking", ({ name }: { name: string }) => ({
+  nodes: {
+    [name]: (ctx: Context) => ({
+      counts: { [name]: 0 },
+      onStart() {
+        ctx.emit("working");
+        ctx.setTimer("tick", 10);
+      },
+      onTimer(this: { counts: Record<string, number> }) {
+        this.counts[name]!++;
+        ctx.setTimer("tick", 10);
+      },
+    }),
+  },
+  inFlightCap: 1,
+}));
+
+it("widening ignores a counter that only grows, in each cluster of a requirement", async () => {
+  const widening = new Widening(new WorkBudget());
+
+  for (const name of ["first", "second"]) {
+    const cluster = ticking({ name });
+    const options = { network: "multiset", faults: none, executor: ownNodes(cluster), bound: { states: 20 } } as const;
+    const { isWidened, exploration } = await widening.explore(cluster, options, []);
+    expect([isWidened, exploration.outcome]).toEqual([true, "exhausted"]);
+  }
+});
+
 describe("the search for a witness", () => {
-  const cluster = pair({ hasTimeout: false });
   const aCrash = sometimes("a crash", ({ nodes }) => nodes.some(({ up, crashes }) => !up && crashes > 0));
 
-  async function search(faults: Faults, budget = new WorkBudget(), provided: string[] = []) {
+  async function search(faults: Faults, options: Partial<Parameters<typeof findWitness>[0]> = {}) {
+    const { cluster = pair({ hasTimeout: false }), budget = new WorkBudget(), provided = [] } = options;
     const spec = { network: "multiset", faults, sometimes: [aCrash] } as const;
     const { signal } = new AbortController();
     const query = { cluster, spec, executor: ownNodes(cluster), budget, earlierSearches: [], provided, signal };
@@ -53,12 +87,16 @@ describe("the search for a witness", () => {
     expect(await search({ ...none, drops: 1 })).toBe("none");
   });
 
+  it("fails a node that only goes on and on, while there is budget left", async () => {
+    expect(await search(none, { cluster: ticking({ name: "clock" }) })).toBe("none");
+  });
+
   it("gives code the benefit of the doubt when the budget runs out, unless only provided nodes have acted", async () => {
     const budget = new WorkBudget();
     budget.forWitnesses.allowSearch = () => 4;
 
-    expect(await search(none, budget)).toBe("unknown");
-    expect(await search(none, budget, ["leader", "follower"])).toBe("none");
+    expect(await search(none, { budget })).toBe("unknown");
+    expect(await search(none, { budget, provided: ["leader", "follower"] })).toBe("none");
   });
 });
 
@@ -91,4 +129,29 @@ describe("random runs in which the leader may crash for good", () => {
     expect(await listBlockedNodes(false, { deciders: ["leader"] })).toEqual([]);
     expect(await listBlockedNodes(false, { mayBlock: sometimes("any state", () => true) })).toEqual([]);
   });
+});
+
+it("a random run goes on for a while when no goal is left, and finds a late violation", async () => {
+  const cluster = pair({ hasTimeout: false });
+  const undecided = always("no decision", (view) => decisions(view).length > 0 && "a node has decided");
+  const spec = { network: "multiset", faults: none, always: [undecided] } as const;
+  const liveRun = ownNodes(cluster).begin();
+  const run = new LongRun(cluster, spec, { seed: 0, rounds: 0 }, liveRun);
+
+  await run.run().finally(() => liveRun.close());
+  expect(run.walk.checker.violation?.property).toBe("no decision");
+});
+
+it("a stall is identified by the steps that repeat, so that each different one gets a long run", async () => {
+  const cluster = ticking({ name: "clock" });
+  const signatures = [];
+  // About half of the seeds hold the node's timers back.
+  for (let seed = 0; seed < 8; seed++) {
+    const liveRun = ownNodes(cluster).begin();
+    const run = new LongRun(cluster, { network: "multiset", faults: none }, { seed, rounds: 8 }, liveRun);
+    await run.run().finally(() => liveRun.close());
+    signatures.push(...run.stallSignature);
+  }
+
+  expect(signatures).toContain("clock timer");
 });

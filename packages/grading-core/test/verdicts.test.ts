@@ -69,10 +69,15 @@ describe("a requirement with two searches", () => {
   };
 
   it("fails if the second does, with a token to replay the run", async () => {
-    const { status, points, trace } = await grade(body);
+    const { status, points, message, trace } = await grade(body);
 
     expect({ status, points }).toEqual({ status: "failed", points: 0 });
+    expect(message).toContain('shop emitted "paid", shop emitted "paid"');
     expect(decodeToken(trace)).toMatchObject({ exercise: "toy", cluster: { name: "shopping" } });
+  });
+
+  it("records the faults that each has allowed", async () => {
+    expect((await grade(body)).scopes).toMatchObject([{ limits: [] }, { limits: [{ fault: "duplicates", count: 1 }] }]);
   });
 
   it("runs only the one that a setting selects", async () => {

@@ -1,6 +1,12 @@
 import { eventually, type Goal, type Observed } from "@workbook/harness";
 import { expect, it } from "vitest";
-import { answersOnceDecided, everybody, everybodyDecides, everybodyUpDecides, everybodyUpDecidesButForTotalFailure } from "../src/index.ts";
+import {
+  answersOnceDecided,
+  everybody,
+  everybodyDecides,
+  everybodyUpDecides,
+  everybodyUpDecidesButForTotalFailure,
+} from "../src/index.ts";
 import { decide, deliver } from "./support.ts";
 
 const nodes = ["p1", "p2", "p3", "p4"];

@@ -158,7 +158,8 @@ it("a suite notices if turbo was started without npx, and so doesn't know the ve
 });
 
 it("every solution has a test script, which grades its own reference", () => {
-  for (const { name, folder } of workspaces.filter(({ folder }) => folder.startsWith("solutions/")))
+  // An instructor's own exercises, from 50 on, may be older than that script.
+  for (const { name, folder } of workspaces.filter(({ folder }) => /^solutions\/[0-4]/.test(folder)))
     expect(findTask(`${name}#test`).command).toMatch(
       new RegExp(` grade ${posix.basename(folder).slice(0, 2)}\\S* --solution$`),
     );

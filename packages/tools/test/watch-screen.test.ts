@@ -72,7 +72,9 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     start("grade 00 --watch");
     const opening = await terminal.waitForText(finishedFailure);
     const number = Number(/(\d+)▶/.exec(opening)?.[1]);
+    expect(opening).toContain(`In event ${number}, shop ran`);
     expect(opening).toMatch(/▌ .*ctx\.emit/);
+    expect(opening).toContain("↑↓ event");
 
     expect(await press("\x1b[A", new RegExp(`${number - 1}▶[^]*q quit`))).toContain(`In event ${number - 1},`);
     await press("q", "exit code 0");

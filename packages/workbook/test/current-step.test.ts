@@ -156,9 +156,10 @@ describe("a learner who has reached step 6", () => {
     expect(gradeText(broken, target)).toMatch(/Step 2 no longer passes[\s\S]* points.*\n +Steps 2 and 3 passed before/);
     expect(gradeText(broken, target)).not.toMatch(/step 6/i);
     expect(readCourseStatus(root).exercises.find(({ id }) => id === exercise)?.step).toMatch(/^Step 6 of/);
-    expect(advise({ exercise, target, records: broken, isComplete: true })).toContainEqual(
-      expect.stringContaining("Steps 2 and 3 passed before"),
-    );
+
+    const advice = advise({ exercise, target, records: broken, isComplete: true });
+    expect(advice.at(-1)).toMatch(/^Steps 2 and 3 passed before/);
+    expect(advice.join()).not.toContain("You are at");
     expect(findStepToOffer(exercise)).toBe(6);
   });
 
