@@ -69,13 +69,14 @@ it("a hidden search gives the nodes their usual names, also for a setting of an 
   expect((await grade(explored, { visibility: "hidden", setting })).status).toBe("passed");
 });
 
-it("the scenarios of fuzzing take turns, and a failure names its scenario", async () => {
+it("the scenarios of fuzzing take turns, and only a failure's coverage names its scenario", async () => {
   const scenario = (others: number) => () => ({ cluster: poll({ others }), always: [waitsForAll(others)] });
-  const { notes } = await grade(async ({ fuzz }) => {
+  const { notes, coverage } = await grade(async ({ fuzz }) => {
     const scenarios = { "two nodes": scenario(2), "ten nodes": scenario(10) };
     expectResult(await fuzz({ clusters: 4, faults: calm, scenarios })).toHold();
   });
-  expect(notes[0]).toBe('fuzzing found this run in the scenario "ten nodes"');
+  expect(coverage).toMatch(/; scenario "ten nodes"$/);
+  expect(notes.join()).not.toContain("ten nodes");
 });
 
 it("a failure in a large workload is shown in a small one, which its seed identifies", async () => {

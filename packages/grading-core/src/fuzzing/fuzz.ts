@@ -130,14 +130,15 @@ function generateTrial({ clusters, scenarios, draw, ...config }: FuzzOptions, nu
   return [{ ...cluster, inFlightCap }, { ...simulation, faults }, scenario];
 }
 
-/** Simulates one cluster. A failure names its scenario. */
+/** Simulates one cluster. A failure's coverage names its scenario. */
 async function simulateTrial(context: SearchContext, [cluster, simulation, scenario]: Trial): Promise<Simulation> {
   const { log } = context;
   const result = await simulateTarget(context, cluster, simulation);
   if (!result.violation || scenario === "") return result;
 
-  const note = `fuzzing found this run in the scenario "${scenario}"`;
-  const annotatedResult = { ...result, notes: [note, ...result.notes] };
+  // The name says what was searched. As a note on the run, it would claim faults that the run may not have.
+  const summary = `${result.coverage.summary}; scenario "${scenario}"`;
+  const annotatedResult = { ...result, coverage: { ...result.coverage, summary } };
   log.searches.push({ ...log.searches.pop()!, result: annotatedResult });
   return annotatedResult;
 }
