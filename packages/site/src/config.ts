@@ -114,7 +114,15 @@ export default defineConfig({
   lastUpdated: false,
   // Prefetching would load every page in the top bar's menus before the reader has done anything.
   router: { prefetchLinks: false },
-  vue: { template: { compilerOptions: { isCustomElement: (tag) => ["story-figure", "side-by-side"].includes(tag) } } },
+  vue: {
+    template: {
+      compilerOptions: {
+        isCustomElement: (tag) => ["story-figure", "side-by-side"].includes(tag),
+        // A preview would keep comments, and drop the space before one.
+        comments: false,
+      },
+    },
+  },
   markdown: {
     theme: codeColors,
     config(md) {
