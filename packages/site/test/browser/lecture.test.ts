@@ -78,7 +78,7 @@ it("a run without a story advances event by event", async () => {
   await page.close();
 });
 
-it("at 1280×720, every scene of every lesson is in view, with captions of at least 24 px", async () => {
+it("at 1280×720, every scene is in view, with captions of at least 24 px", { tags: "release" }, async () => {
   const { page, complaints } = await watchedPage(visit.browser, projector);
   const scenes = [];
   for (const id of exerciseIds(root)) {
