@@ -177,13 +177,19 @@ export class WatchSession {
       quit: () => this.leave("quit"),
       interrupt: () => this.leave("interrupted"),
     };
+
+    // The effect goes first, or the grade that it replaces would flash on the screen.
+    if (effect) this.runOrExplain(effects[effect]);
+    if (isNewPage) this.runOrExplain(() => this.showPage());
+    this.screen.redraw();
+  }
+
+  private runOrExplain(action: () => void): void {
     try {
-      if (isNewPage) this.showPage();
-      if (effect) effects[effect]();
+      action();
     } catch (error) {
       this.say(yellow(describeError(error)));
     }
-    this.screen.redraw();
   }
 
   private say(text: string): void {
