@@ -1,4 +1,4 @@
-import { createServer } from "node:http";
+import { createServer, get, type IncomingMessage } from "node:http";
 import { expect, it, onTestFinished } from "vitest";
 import { startOnFreePort } from "../src/ports.ts";
 import { listen } from "../src/serving/loopback.ts";
@@ -10,15 +10,18 @@ async function serve(handle = handleOneTimeLink): Promise<string> {
   return server.url;
 }
 
+function follow(link: string): Promise<IncomingMessage> {
+  return new Promise((resolve) => get(link, { agent: false }, (response) => resolve(response.resume())));
+}
+
 it.each(["?key=secret", "exercises/00/?key=secret#step-1"])(
   "a link to /%s has no key, and works once",
   async (path) => {
     const link = await hideKey((await serve()) + path);
     expect(link).not.toContain("secret");
 
-    const follow = () => fetch(link, { redirect: "manual" });
-    expect((await follow()).headers.get("location")).toBe(`/${path}`);
-    expect((await follow()).status).toBe(410);
+    expect((await follow(link)).headers.location).toBe(`/${path}`);
+    expect((await follow(link)).statusCode).toBe(410);
   },
 );
 

@@ -4,7 +4,7 @@
  * link reveals only what its maker has put in.
  */
 import { randomBytes } from "node:crypto";
-import type { IncomingMessage, ServerResponse } from "node:http";
+import { type IncomingMessage, request, type ServerResponse } from "node:http";
 import { keyParameter } from "../site/protocol.ts";
 import { renderPage, send } from "./waiting.ts";
 
@@ -21,13 +21,23 @@ export async function hideKey(link: string): Promise<string> {
   const url = new URL(link);
   if (!url.searchParams.has(keyParameter)) return link;
 
-  const headers = { [targetHeader]: url.pathname + url.search + url.hash };
-  const request = fetch(url.origin + prefix, { method: "POST", headers, signal: AbortSignal.timeout(10_000) });
-  const response = await request.catch(() => undefined);
-  if (response?.status === 201) return url.origin + response.headers.get("location");
+  const response = await requestLink(url);
+  if (response?.statusCode === 201) return url.origin + response.headers.location;
 
   url.searchParams.delete(keyParameter);
   return url.href;
+}
+
+/** `fetch` sets socket options that Wine lacks, and Wine is where we test Windows. */
+function requestLink({ origin, pathname, search, hash }: URL): Promise<IncomingMessage | undefined> {
+  const headers = { [targetHeader]: pathname + search + hash };
+  const options = { method: "POST", headers, agent: false, signal: AbortSignal.timeout(10_000) };
+
+  return new Promise((resolve) => {
+    request(origin + prefix, options, (response) => resolve(response.resume()))
+      .on("error", () => resolve(undefined))
+      .end();
+  });
 }
 
 export function isOneTimeLink({ url = "" }: IncomingMessage): boolean {
