@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { splitIntoSections, toPlainText } from "../src/search/sections.ts";
-import { toTerms } from "../src/search/terms.ts";
+import { toSubject, toTerms } from "../src/search/terms.ts";
 
 it.each([
   ["2PC", "two-phase commit"],
@@ -23,6 +23,17 @@ it.each([
   ["timer", "time"],
 ])("%j and %j have different terms", (left, right) => {
   expect(toTerms(left)).not.toEqual(toTerms(right));
+});
+
+it.each([
+  "How does write skew work?",
+  "define write skew",
+  "example of write skew",
+  "write skew example",
+  "write skew explained",
+  "write skew definition",
+])("%j asks about write skew", (query) => {
+  expect(toSubject(query)).toBe("write skew");
 });
 
 it("makes a section of each heading, and of each fold with an anchor", () => {

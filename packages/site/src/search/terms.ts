@@ -126,12 +126,13 @@ export function toTerms(text: string): string[] {
     .map((term) => synonyms.get(term) ?? term);
 }
 
-/** "How does X work?", "What does X mean?" and "Define X" all ask about X. */
+/** "How does X work?", "What does X mean?", "Define X" and "X example" all ask about X. */
 export function toSubject(query: string): string {
   return query
     .trim()
-    .replace(/^(?:how|why|what) (?!do I |does it )(.+) (?:works?|means?)\W*$/i, "$1")
-    .replace(/^(define|(definition|meaning|examples?) of) /i, "");
+    .replace(/^(?:how|why|what) (?!do I |does it )(?:does |do )?(.+) (?:works?|means?)\W*$/i, "$1")
+    .replace(/^(define|(definition|meaning|examples?) of) /i, "")
+    .replace(/ (definition|meaning|examples?|explained|tutorial)$/i, "");
 }
 
 /** Each two neighboring terms as one, so that "write skew" counts for more than "write" and "skew". */

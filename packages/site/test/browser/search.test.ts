@@ -57,6 +57,7 @@ const apiNames = {
   "defineCluster()": "definecluster",
   setTimer: "settimer",
   "ctx.setTimer": "settimer",
+  "how does setTimer work?": "settimer",
   "ctx.send": "send",
   "ctx.log.force": "force",
   "ctx.restarted": "property-restarted",
