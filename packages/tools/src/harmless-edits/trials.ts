@@ -28,7 +28,7 @@ export function planTrials(root: string, id: string) {
   const combinations = {
     none: [],
     constants: [truncatedString(length), ...constants.map(sizeWarning)],
-    bookkeeping: [statistics, timestamp],
+    bookkeeping: [statistics, timestamp, journal, backoff],
     all: [truncatedString(length), sizeWarning(limit), statistics, timestamp, journal, backoff],
   } satisfies Record<string, Edit[]>;
   const mutants = readMutants(root, id);
