@@ -82,6 +82,11 @@ describe("the exactly-once property", () => {
     expect(check(after(force("charge a"), replace(), force("charge a")))).toBe("charge a took effect twice");
   });
 
+  it("ignores a compaction's records that aren't effects", () => {
+    const compaction: Observed = { kind: "compact", node: "elsewhere", records: ["note", "note"] };
+    expect(after(compaction)).toEqual(after());
+  });
+
   it("reaches its goal once the effect has happened", () => {
     const { reached } = tookEffect(eventually, effects, "charge a");
     expect(reached(after(force("charge b")))).toBe(false);

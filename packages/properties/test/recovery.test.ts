@@ -275,6 +275,12 @@ describe("if only participants that voted Yes are up", () => {
     expect(reaches(stuck, nodes, [...known, told, crash("p1"), restart("p1")])).toBe(false);
   });
 
+  it("a node that sends a decision hasn't been told one, so it has none to forget", () => {
+    const tells = send("p1", "p2", { type: "decision", decision: "abort" });
+    const back = [crash("p1"), restart("p1")];
+    expect(reaches(stuck, nodes, [...waiting, tells, decide("p1", "abort"), ...back])).toBe(false);
+  });
+
   it("a node may have voted Yes if it comes back with a log", () => {
     const one = [...start, votes("p1"), crash("coordinator"), crash("p2"), restart("p2")];
     expect(reaches(stuck, nodes, one)).toBe(false);

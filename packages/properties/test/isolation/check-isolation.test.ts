@@ -106,6 +106,13 @@ describe("a history", () => {
     expect(anomalies.map(({ name }) => name)).toEqual(names);
   });
 
+  it("keeps its real-time order if a commit has no end time", () => {
+    const { transactions } = history(["T1[0-1] w x 1", "T2[2-3] r x -"]);
+    const untimed = { id: "T0", outcome: "committed", beganAt: 0, operations: [] } as const;
+    const { anomalies } = checkIsolation({ transactions: [untimed, ...transactions] });
+    expect(anomalies.map(({ name }) => name)).toEqual(["G-single-real-time"]);
+  });
+
   it("is checked against each isolation level", () => {
     const keeps = (...transactions: string[]) => checkIsolation(history(transactions)).keeps[0];
     expect(keeps("T1 w x 1")).toBe("strict serializability");
