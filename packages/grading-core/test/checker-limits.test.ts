@@ -121,6 +121,12 @@ it.each<[string, Params, object]>([
   expect(record).toMatchObject(expected);
 });
 
+it("a survey without goals costs no points either if it reaches its bound", async () => {
+  const options = { network: "multiset", watch: clusterMonitor, judge: () => undefined } as const;
+  const record = await grade(async ({ survey }) => expectResult(await survey([pinging({})], options)).toHold());
+  expect(record).toMatchObject(excused);
+});
+
 it.each([true, false])("a search says that it tried one length of a delay from the clock: %s", async (stillClock) => {
   const body: RequirementBody = async ({ explore }) =>
     expectResult(await explore(pinging({ givesUpAt: 1 }), { network: "multiset", faults: none })).toHold();

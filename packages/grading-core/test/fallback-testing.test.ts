@@ -89,6 +89,16 @@ it.each([
   expect(run?.steps.filter(({ choice }) => choice.kind === "timer")).toHaveLength(limit + 1);
 });
 
+it("a client that gives up fails if only its own link loses any number of messages", async () => {
+  const faults = { ...none, drops: { "client->server": Infinity } };
+  const options = { network: "multiset", faults, eventually: [eventually("a reply", isAnswered)] } as const;
+  const body: RequirementBody = async ({ explore }) =>
+    expectResult(await explore(pinging({ maxAttempts: 700 }), options)).toHold();
+
+  const { status, notes } = await grade(body, { capacities: [700] });
+  expect([status, notes[0]]).toEqual(["failed", expect.stringContaining("is that a retry limit?")]);
+});
+
 it("a client that gives up after a minute and a half fails", async () => {
   const { status, notes } = await grade(underAnyLosses({ maxMs: 90_000 }), { durations: [90_000] });
   expect(status).toBe("failed");

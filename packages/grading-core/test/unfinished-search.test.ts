@@ -121,6 +121,10 @@ describe("random runs in which the leader may crash for good", () => {
     expect(await listBlockedNodes(false)).toEqual(["follower"]);
   });
 
+  it("find it even if a restart of the leader would end the wait", async () => {
+    expect(await listBlockedNodes(false, { faults: { ...faults, restarts: 1 } })).toEqual(["follower"]);
+  });
+
   it("blame neither a node that has decided nor one that is down", async () => {
     expect(await listBlockedNodes(true)).toEqual([]);
   });
@@ -129,6 +133,24 @@ describe("random runs in which the leader may crash for good", () => {
     expect(await listBlockedNodes(false, { deciders: ["leader"] })).toEqual([]);
     expect(await listBlockedNodes(false, { mayBlock: sometimes("any state", () => true) })).toEqual([]);
   });
+});
+
+it("random runs inject faults between ordinary steps, except for the seeds that inject none", async () => {
+  const cluster = ticking({ name: "clock" });
+  const spec = { network: "multiset", faults: { ...none, crashes: 1, restarts: 1 }, crashCuts: "handlers" } as const;
+  const listCrashSteps = async (firstSeed: number) => {
+    const steps = [];
+    for (let seed = firstSeed; seed < 30; seed += 3) {
+      const liveRun = ownNodes(cluster).begin();
+      const run = new LongRun(cluster, spec, { seed, rounds: 0 }, liveRun);
+      await run.run().finally(() => liveRun.close());
+      steps.push(run.walk.choices.findIndex(({ kind }) => kind === "crash"));
+    }
+    return steps.filter((step) => step >= 0);
+  };
+
+  expect(await listCrashSteps(0)).toEqual([]);
+  expect(Math.max(...(await listCrashSteps(1)))).toBeGreaterThan(1);
 });
 
 it("a random run goes on for a while when no goal is left, and finds a late violation", async () => {

@@ -44,6 +44,7 @@ describe("a script", () => {
     ["fails if it breaks an invariant", [deliver("pay"), deliver("order")], "order first"],
     ["fails if it ends without the goal", [deliver("order")], "decisions"],
     ["fails if a message isn't in flight", [deliver("refund")], "the script can continue"],
+    ["fails if a timer isn't running", [{ do: "timeout", node: "shop" }], "the script can continue"],
   ])("%s", async (_, script, property) => {
     const { status, run } = await grade(async ({ play }) => {
       await play(cluster, script, { properties: [orderFirst, allDecide] });
