@@ -199,7 +199,8 @@ export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((opti
   const [pendingAction, setPendingAction] = useState<Action | undefined>(undefined);
 
   const exercise = course.exercises.find(({ id }) => id === selection.id) ?? first;
-  const lines = courseLines(course, grouping, exercise.id, selection.group);
+  const { columns } = useSize();
+  const lines = courseLines(course, grouping, exercise.id, selection.group, columns);
   const choices = lines.filter(({ id }) => id !== undefined);
   const serverStates = useServerStates(servers);
 
@@ -218,10 +219,7 @@ export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((opti
 
   const question = pendingAction && confirmations[pendingAction]?.(exercise);
   const above = [bold(suggestKey(exercise)), serverStates, ""];
-  const failure = wrapLines(
-    describeProblem(exercise) || describeOtherStarts(course).join("\n"),
-    useSize().columns,
-  ).join("\n");
+  const failure = wrapLines(describeProblem(exercise) || describeOtherStarts(course).join("\n"), columns).join("\n");
   const below = ["", ...(failure ? [failure, ""] : []), question ? yellow(question) : help];
   return [...above, useCourse(lines, [...above, ...below]), ...below].join("\n");
 });

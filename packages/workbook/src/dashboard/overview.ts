@@ -8,11 +8,14 @@ import {
   groupExercises,
 } from "@workbook/course/internal/course-status";
 import { bold, dim, green, red, yellow } from "../colours.ts";
+import { wrapLines } from "../terminal/screen.ts";
 
 const icons = { solved: green("✓"), seen: green("◕"), begun: yellow("◐"), untouched: dim("·") };
 
-/** The longest number and title that leave room for the rest of their line in 80 columns. */
-const maxLabelWidth = 56;
+/** The columns that an exercise's line needs besides its number and title. */
+const restOfLine = 24;
+/** The list is no wider than this, even if the terminal is. */
+const maxColumns = 80;
 
 export function overviewText(course: CourseStatus, grouping: Grouping = "tracks"): string {
   const lines = courseLines(course, grouping).map(({ text }) => text);
@@ -32,13 +35,16 @@ export interface CourseLine {
  * All exercises below the names of their tracks or parts.
  * @param selected the id of the marked exercise, if any
  * @param selectedGroup where to mark it, if several groups have it; by default, in the first
+ * @param columns the terminal's width, to which titles are shortened
  */
 export function courseLines(
   course: CourseStatus,
   grouping: Grouping,
   selected?: string,
   selectedGroup?: string,
+  columns = maxColumns,
 ): CourseLine[] {
+  const maxLabelWidth = Math.max(1, Math.min(columns, maxColumns) - restOfLine);
   const labelWidth = Math.min(maxLabelWidth, Math.max(...course.exercises.map((status) => labelOf(status).length)));
   const groups = groupExercises(course, grouping);
   const candidates = groups.filter(({ exercises }) => exercises.some(({ id }) => id === selected));
@@ -68,7 +74,13 @@ export function scrollLines(lines: readonly CourseLine[], rows: number, columns:
     return dim(text.length > columns ? `${text.slice(0, columns - 1)}…` : text);
   };
 
-  const texts = lines.slice(start, end).map(({ text }) => text);
+  // A line that wrapped would push the top of the screen out of view.
+  const fitToRow = ({ text }: CourseLine) => {
+    const fits = wrapLines(text, columns).length === 1;
+    return fits ? text : `${wrapLines(text, columns - 1)[0]}…`;
+  };
+
+  const texts = lines.slice(start, end).map(fitToRow);
   if (start > 0) texts[0] = describeHidden("↑", lines.slice(0, start + 1));
   if (end < lines.length) texts[rows - 1] = describeHidden("↓", lines.slice(end - 1));
   return texts;
