@@ -121,7 +121,7 @@ describe("random runs in which the leader may crash for good", () => {
     expect(await listBlockedNodes(false)).toEqual(["follower"]);
   });
 
-  it("find it even if a restart of the leader would end the wait", async () => {
+  it("find a blocked follower even if a restart of the leader would end its wait", async () => {
     expect(await listBlockedNodes(false, { faults: { ...faults, restarts: 1 } })).toEqual(["follower"]);
   });
 
