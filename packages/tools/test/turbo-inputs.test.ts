@@ -311,6 +311,7 @@ const edits = [
     spares: ["checker#"],
   },
   { file: "packages/tools/src/test/self-test.ts", reruns: ["00#prove", "00#prove-variants"], spares: ["docs#"] },
+  { file: "packages/grading/src/run/v8-flags.ts", reruns: ["00#prove", "token#test:code"], spares: [] },
   {
     file: "packages/token/test/token.test.ts",
     reruns: ["token#test:code"],

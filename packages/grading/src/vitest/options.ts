@@ -9,7 +9,7 @@ import type { InlineConfig, TestSequencer, TestSpecification, VitestPluginContex
 import { compare } from "../run/grade-run.ts";
 import { buildPackages, cacheFolder, createPackageResolver } from "../run/package-builds.ts";
 import { listDemonstrationFiles } from "../run/requirement-files.ts";
-import { v8Flags } from "../run/worker-pool.ts";
+import { v8Flags } from "../run/v8-flags.ts";
 
 /** The part of a Vitest configuration that every grade needs. */
 export function gradeTestOptions(settings: GradeSettings): InlineConfig {

@@ -3,6 +3,7 @@
 import { realpathSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { Writable } from "node:stream";
+import { v8Flags } from "@workbook/grading/internal/v8-flags";
 import type { CheckResult } from "@workbook/grading/run";
 import type { TestProjectInlineConfiguration } from "vitest/config";
 import {
@@ -56,7 +57,7 @@ const nativeModules = canStripTypes ? [/\/packages\/(diagram|explorer|harness|pr
 export async function runVitest(root: string, run: VitestRun, onGroup: OnGroup): Promise<void> {
   const { tag, workers = 1, bails, signal, onFileEnd } = run;
   const projects = run.projects.map(({ test }) => ({
-    test: { ...test, server: { deps: { external: nativeModules } } },
+    test: { ...test, execArgv: [...v8Flags], server: { deps: { external: nativeModules } } },
   }));
   const options = { root, projects, maxWorkers: workers, tagsFilter: tag ? [tag] : [], bail: bails ? 1 : 0 };
 
