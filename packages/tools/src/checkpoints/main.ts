@@ -6,17 +6,24 @@ import { findExercises, readExercise, workFolder } from "@workbook/grading/cours
 import { firstOf, itemAt } from "@workbook/harness/internal";
 import { root } from "@workbook/workbook";
 import { parseStep } from "@workbook/workbook/internal/checkpoints/access";
-import { Command } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { runCommand } from "../cli/run-command.ts";
 import { Tally } from "../cli/tally.ts";
 import { print } from "../cli/terminal.ts";
 import { checkCheckpoints } from "./check.ts";
+import { runSlips } from "./slips/command.ts";
 import { describeSize, isSmallStep, measureStep } from "./step-size.ts";
 
 interface Options {
   readonly save?: number;
   readonly from?: string;
   readonly grade?: number | true;
+  readonly slips?: number | true;
+  readonly slip?: string[];
+  readonly sample?: number;
+  readonly seed?: number;
+  readonly verbose?: boolean;
+  readonly json?: string;
 }
 
 await runCommand(
@@ -28,18 +35,37 @@ await runCommand(
     .option("--save <STEP>", "first store the exercise's src/ as this step's checkpoint", parseStep)
     .option("--from <DIR>", "with --save: store this folder instead of src/")
     .option("--grade [STEP]", "run the checkpoint test, on all steps or on one", parseStep)
+    .addOption(
+      new Option("--slips [STEP]", "check that a step fails if one of its statements is left out or comes too late")
+        .argParser(parseStep)
+        .conflicts("grade"),
+    )
+    .option("--sample <COUNT>", "with --slips: grade only this many slips per step", parseCount)
+    .option("--seed <NUMBER>", "with --sample: pick other slips; 1 by default", parseCount)
+    .option("--verbose", "with --slips: print every slip, with the verdict, rules and hints that a learner gets")
+    .option("--json <FILE>", "with --slips: write the same to this file, as one line of JSON per slip")
+    .addOption(
+      new Option("--slip <ID...>", "grade only these slips, and show their code").conflicts([
+        "grade",
+        "slips",
+        "sample",
+      ]),
+    )
     .action(checkpoints),
 );
 
-async function checkpoints(names: string[], { save, from, grade }: Options): Promise<void> {
+async function checkpoints(names: string[], options: Options): Promise<void> {
+  const { save, from, grade, slips, slip } = options;
+  rejectStrayOptions(names, options);
   const selectedIds = findExercises(root, names);
-  if (from !== undefined && save === undefined) throw new Error("--from needs --save, with the number of the step");
   if (save !== undefined) {
     if (names.length !== 1) throw new Error(`name one exercise, as in: npm run checkpoints -- 01 --save ${save}`);
     saveStep(firstOf(selectedIds), save, from);
   }
 
   const ids = selectedIds.filter((id) => names.length > 0 || countCheckpoints(root, id) > 0);
+  if (slips || slip) return testSlips(ids, options);
+
   for (const id of ids) printSizes(id);
   if (grade === undefined) return;
 
@@ -52,11 +78,45 @@ async function checkpoints(names: string[], { save, from, grade }: Options): Pro
   tally.close();
 }
 
+function rejectStrayOptions(names: readonly string[], options: Options): void {
+  const { save, from, slips, slip, sample, seed, verbose, json } = options;
+  if (from !== undefined && save === undefined) throw new Error("--from needs --save, with the number of the step");
+  if (seed && !sample) throw new Error("--seed needs --sample, with the number of slips per step");
+  if (slip && names.length !== 1)
+    throw new Error(`name one exercise, as in: npm run checkpoints -- 01 --slip ${slip[0]}`);
+
+  const hasSlipOption = sample || verbose || json !== undefined;
+  if (hasSlipOption && !slips && !slip) throw new Error("--sample, --verbose and --json need --slips");
+}
+
+function testSlips(ids: readonly string[], { slips, slip, sample, seed = 1, verbose, json }: Options): Promise<void> {
+  const step = slips === true ? undefined : slips;
+  for (const id of ids)
+    if (countCheckpoints(root, id) < (step ?? 1)) throw new Error(`${id} has no checkpoint for step ${step ?? 1}`);
+
+  return runSlips(root, ids, {
+    step,
+    ids: slip,
+    sample: sample === undefined ? undefined : { size: sample, seed },
+    verbose,
+    json: json === undefined ? undefined : resolveTyped(json),
+  });
+}
+
+function parseCount(text: string): number {
+  if (/^[1-9]\d*$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("give a whole number from 1 up, such as 6.");
+}
+
+/** npm runs scripts in the root, and says where the command was typed. */
+function resolveTyped(path: string): string {
+  return resolve(process.env["INIT_CWD"] ?? "", path);
+}
+
 function saveStep(id: string, step: number, from: string | undefined): void {
   const { steps = [] } = readExercise(root, id);
   if (step > steps.length) throw new Error(`exercises/${id}/exercise.json has no step ${step}; add it there first`);
-  // npm runs scripts in the root, and says where the command was typed.
-  const folder = from === undefined ? workFolder(root, id) : resolve(process.env["INIT_CWD"] ?? "", from);
+  const folder = from === undefined ? workFolder(root, id) : resolveTyped(from);
   if (!isFolder(folder)) throw new Error(`${folder} is not a folder; give one with files like those in src/`);
   saveCheckpoint(root, id, step, readFiles(folder));
 }

@@ -2,10 +2,15 @@
 import type { CheckResult } from "@workbook/grading/run";
 import { print } from "./terminal.ts";
 
+/** A result that passes may still have something to say. */
+export interface Result extends CheckResult {
+  readonly warning?: string | undefined;
+}
+
 /** The results of one package or exercise. */
 export interface ResultGroup {
   readonly name: string;
-  readonly results: readonly CheckResult[];
+  readonly results: readonly Result[];
   /** A name for each skipped test. Tests that were skipped together may share one. */
   readonly skipped?: readonly string[];
   /** The wall time of each test file, or of each stage of a self-test. */
@@ -24,6 +29,15 @@ export function toResult(name: string, problems: readonly string[]): CheckResult
   return problems.length === 0 ? { name, ok: true } : { name, ok: false, detail: problems.join("\n") };
 }
 
+/** A result that always passes, and lists any problems as a warning. */
+export function toWarning(name: string, problems: readonly string[]): Result {
+  return problems.length === 0 ? { name, ok: true } : { name, ok: true, warning: problems.join("\n") };
+}
+
+function indentBelow(text: string | undefined): string {
+  return text ? `\n${text}`.replaceAll("\n", "\n    ") : "";
+}
+
 export class Tally {
   /** What has failed so far, as arguments for `npm test`. */
   readonly rerunArgs = new Set<string>();
@@ -33,20 +47,19 @@ export class Tally {
   private readonly timings: Timing[] = [];
 
   /** Prints a line for each result, and the reason below a failure. */
-  add(...results: readonly CheckResult[]): void {
-    for (const { name, ok, detail } of results) {
+  add(...results: readonly Result[]): void {
+    for (const { name, ok, detail, warning } of results) {
       if (ok) {
         this.passed++;
-        print(`✓ ${name}`);
+        print(warning ? `! warning, not met: ${name}${indentBelow(warning)}` : `✓ ${name}`);
       } else {
         this.failed++;
-        const reason = detail ? `\n${detail}`.replaceAll("\n", "\n    ") : "";
-        print(`✗ ${name}${reason}`);
+        print(`✗ ${name}${indentBelow(detail)}`);
       }
     }
   }
 
-  /** Prints one line for the group. Only failures and skipped tests are listed below it. */
+  /** Prints one line for the group. Only failures, warnings and skipped tests are listed below it. */
   addGroup({ name, results, skipped = [], timings = [], rerunArgs = [] }: ResultGroup): void {
     for (const arg of rerunArgs) this.rerunArgs.add(arg);
     this.timings.push(...timings);
@@ -65,8 +78,9 @@ export class Tally {
 
     print(`${icon} ${name}: ${counts.join(", ")}${time}`);
     for (const title of new Set(skipped)) print(`  ↓ skipped: ${title}`);
-    this.add(...failures);
-    this.passed += passed;
+    const warnings = results.filter(({ ok, warning }) => ok && warning);
+    this.add(...warnings, ...failures);
+    this.passed += passed - warnings.length;
     this.skipped += skipped.length;
   }
 

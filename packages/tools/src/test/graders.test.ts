@@ -10,6 +10,7 @@ import { exerciseIds, findRoot, type RequirementRecord, readExercise } from "@wo
 import { countCheckpoints } from "@workbook/grading/checkpoints";
 import { describe, expect, inject, it, type TestContext } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
+import { checkSlipSample, slipsInGate } from "../checkpoints/slips/self-test.ts";
 import { checkTables } from "../lessons/adversary-tables.ts";
 import { checkLessons } from "../lessons/lessons.ts";
 import { listShownMeasurements } from "../lessons/producers/table.ts";
@@ -57,6 +58,12 @@ for (const id of exercises ?? exerciseIds(root))
       it("each checkpoint moves a learner forward by one step", options, async (test) => {
         const run = async () => ({ results: await checkCheckpoints(root, id) });
         expectAllOk(test, (await runCached(root, id, "prove-checkpoints", run)).results);
+      });
+
+      const slipOptions = { ...inOrder, tags: slipsInGate.has(id) ? [] : ["release"] };
+      it("a sample of slips fails its steps", slipOptions, async (test) => {
+        const run = async () => ({ results: [await checkSlipSample(root, id)] });
+        expectAllOk(test, (await runCached(root, id, "prove-slips", run)).results);
       });
     }
 

@@ -14,6 +14,7 @@ export const stages = [
   "prove-rest",
   "prove-reports",
   "prove-checkpoints",
+  "prove-slips",
   "prove-variants",
   "prove-budget",
 ] as const;

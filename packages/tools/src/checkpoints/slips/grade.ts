@@ -1,0 +1,125 @@
+/**
+ * Grades a slip as the learner at its step would, and again in the finished code if it passes. A failing search ends
+ * early and a passing one doesn't, so the requirements that are most likely to fail run first.
+ */
+import type { RequirementRecord } from "@workbook/grading";
+import { type Files, writeFiles } from "@workbook/grading/checkpoints";
+import { createFeedback, failedToLoad, findStage, type Lesson } from "@workbook/grading/feedback";
+import type { LoadedRequirement, WarmGrader } from "@workbook/grading/internal/warm-grader";
+import { rules as codeErrors } from "@workbook/harness";
+import { withTempDir } from "../../cli/temp-dir.ts";
+import type { Slip } from "./list.ts";
+
+export type Failure = Pick<RequirementRecord, "id" | "visibility" | "message">;
+
+/** What the learner is told about a slip that fails its step. */
+export interface Help {
+  readonly requirement: string;
+  readonly verdict: string;
+  readonly property: string | undefined;
+  /** True if the code threw or stopped at a `todo`. The line and the error are then the help. */
+  readonly threw: boolean;
+  readonly rules: readonly number[];
+  /** Each hint's first level. A general one is the fallback for a failure that no citation or pattern matches. */
+  readonly hints: readonly { readonly name: string; readonly text: string; readonly isGeneral: boolean }[];
+}
+
+export type SlipGrade =
+  | { readonly outcome: "caught"; readonly failure: Failure; readonly help: Help | undefined }
+  /** It passes its step, and `failure` is the first that was found in the finished code. */
+  | { readonly outcome: "passing"; readonly failure: Failure }
+  | { readonly outcome: "harmless" | "rewritten later" };
+
+/** The harness reports these like an exception, but no line of the code is to blame. */
+const errorsWithoutLine = new Set(["never-settles", "never-stops-sending"]);
+
+export class SlipGrader {
+  private readonly grader: WarmGrader;
+  private readonly lesson: Lesson;
+  /** The executions that each requirement took when it last passed. */
+  private readonly costs = new Map<string, number>();
+
+  constructor(grader: WarmGrader, lesson: Lesson) {
+    this.grader = grader;
+    this.lesson = lesson;
+  }
+
+  /** @param explains whether to find out what the learner is told, which takes all requirements up to the step */
+  async grade({ step, files, finishedFiles }: Slip, { explains = false } = {}): Promise<SlipGrade> {
+    const { length: lastStep } = this.lesson.steps;
+    const records = await this.gradeStages(files, range(1, step).reverse(), { isComplete: explains });
+    const failure = findFailure(records);
+    if (failure)
+      return { outcome: "caught", failure, help: explains ? findHelp(this.lesson, records, step) : undefined };
+    if (!finishedFiles) return { outcome: "rewritten later" };
+
+    // At the last step, the code is the finished code, and has just passed all steps.
+    const steps = step === lastStep ? [] : [...range(step + 1, lastStep), ...range(1, step).reverse()];
+    const outsideSteps = 0;
+    const hidden = lastStep + 1;
+    const laterFailure = findFailure(await this.gradeStages(finishedFiles, [...steps, outsideSteps, hidden]));
+    return laterFailure ? { outcome: "passing", failure: laterFailure } : { outcome: "harmless" };
+  }
+
+  /** The first of a step's own visible requirements that this code fails. */
+  async findFailureInStep(files: Files, step: number): Promise<Failure | undefined> {
+    return findFailure(await this.gradeStages(files, [step]));
+  }
+
+  /** Unless the grade has to be complete, it ends at the first failure, and doesn't shrink its run. */
+  private gradeStages(files: Files, stages: readonly number[], { isComplete = false } = {}) {
+    const costOf = ({ id }: LoadedRequirement) => (isComplete ? 0 : (this.costs.get(id) ?? 0));
+    const select = <T extends LoadedRequirement>(requirements: readonly T[]) =>
+      stages.flatMap((stage) =>
+        requirements
+          .filter((requirement) => findStage(this.lesson.steps, requirement) === stage)
+          .sort((left, right) => costOf(left) - costOf(right)),
+      );
+
+    return withTempDir("slip-", async (dir) => {
+      writeFiles(dir, files);
+      const records: RequirementRecord[] = [];
+      for await (const record of this.grader({ dir, depth: isComplete ? "full" : "found", select })) {
+        if (record.outOf === 0) continue;
+
+        records.push(record);
+        if (record.status === "passed") this.costs.set(record.id, record.executions);
+        else if (!isComplete) break;
+      }
+      return records;
+    });
+  }
+}
+
+function findFailure(records: readonly RequirementRecord[]): Failure | undefined {
+  const record = records.find(({ status }) => status !== "passed");
+  return record && { id: record.id, visibility: record.visibility, message: record.message };
+}
+
+function findHelp(lesson: Lesson, records: readonly RequirementRecord[], step: number): Help | undefined {
+  const feedback = createFeedback(lesson, records, { reached: step });
+  if (feedback.next === "move on") return undefined;
+  if (feedback.next === "write") {
+    const { id, message } = feedback.todo;
+    return { requirement: id, verdict: message, property: undefined, threw: true, rules: [], hints: [] };
+  }
+
+  const { record, rules, hints } = feedback.failure;
+  const property = record.run?.violation?.property;
+  return {
+    requirement: record.id,
+    verdict: record.message,
+    property,
+    threw: failedToLoad(record) || codeErrors.some((name) => name === property && !errorsWithoutLine.has(name)),
+    rules: rules.map(({ number }) => number),
+    hints: hints.map((hint) => ({
+      name: hint.name,
+      text: hint.levels[0] ?? "",
+      isGeneral: "isGeneral" in hint && hint.isGeneral === true,
+    })),
+  };
+}
+
+function range(first: number, last: number): number[] {
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
