@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { Tally } from "../src/cli/tally.ts";
+import { Tally, toWarning } from "../src/cli/tally.ts";
 
 let said = "";
 const before = process.exitCode;
@@ -28,6 +28,13 @@ describe("a run", () => {
     tally.add({ name: "one", ok: true });
     tally.add(...Array(3).fill({ name: "fine", ok: true }));
     expect(close(tally)).toEqual(["4 passed, 0 failed", undefined]);
+  });
+
+  it("prints a group's warning, and counts it once as passed", () => {
+    const tally = new Tally();
+    tally.addGroup({ name: "group", results: [toWarning("one", ["first", "second"]), toWarning("fine", [])] });
+    expect(close(tally)).toEqual(["2 passed, 0 failed", undefined]);
+    expect(said).toContain("! warning, not met: one\n    first\n    second\n");
   });
 
   it("fails if any check failed, and prints the reason below it", () => {

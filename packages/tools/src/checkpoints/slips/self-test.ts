@@ -4,9 +4,9 @@ import { checkSlips } from "./check.ts";
 
 /** The exercises whose slips are cheap enough for the gate, with the number of slips per step. */
 export const slipsInGate: ReadonlyMap<string, number> = new Map([
-  ["00-warm-up", 3],
-  ["01-two-phase-commit", 3],
-  ["04-saga", 3],
+  ["00-warm-up", 10],
+  ["01-two-phase-commit", 10],
+  ["04-saga", 10],
 ]);
 
 /** The number of slips per step of every other exercise, which `.ci/release` grades. */
