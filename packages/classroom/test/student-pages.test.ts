@@ -97,11 +97,12 @@ function runThatViolates(property: string): NonNullable<RequirementRecord["run"]
   };
 }
 
-test("a student reads the broken guarantee, and no hint, if the run doesn't show the cause", () => {
+test("a student reads the broken guarantee, and the general hint, if the run doesn't show the cause", () => {
   const run = runThatViolates("shipped only what is wanted");
   const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
   expect(student).toContain("<b>Broken:</b> The shop ships only the orders");
-  expect(student).not.toContain("npm run hint");
+  expect(student).toContain("<b>General hint:</b>");
+  expect(student).not.toContain("<b>Hint:</b>");
 });
 
 test("a student's page starts with the failure that their own grade shows, and states its rule", () => {

@@ -1,4 +1,5 @@
 /** The labelled lines that follow a failure's verdict. A front end decides only how they look. */
+import type { OfferedHint } from "./hint-choice.ts";
 
 /** The parts of an explanation that get a line. */
 interface Cause {
@@ -6,30 +7,40 @@ interface Cause {
   readonly rules: readonly { readonly number: number; readonly text: string }[];
   readonly events?: readonly number[] | undefined;
   readonly guarantee?: string | undefined;
-  readonly hints: readonly { readonly name: string; readonly levels: readonly string[] }[];
+  readonly isMissedGoal?: boolean | undefined;
+  readonly hints: readonly OfferedHint[];
 }
 
 /** A `label` includes its punctuation: `Likely slip:`, `Rule 1: events 2 and 4.` */
 export type CauseLine = { readonly label: string; readonly text: string } & (
   | { readonly kind: "slip" | "guarantee" }
   | { readonly kind: "rule"; readonly number: number }
-  | { readonly kind: "hint"; readonly name: string }
+  // `name` is for `npm run hint`. A shared pattern's hint has none, because the line is all of it.
+  | { readonly kind: "hint"; readonly name: string | undefined }
 );
 
 export const slipLabel = "Likely slip:";
 
 /** The likely slips, the broken rules or else the broken guarantee, and the first level of each hint. */
-export function listCauseLines({ slips, rules, events = [], guarantee, hints }: Cause): CauseLine[] {
+export function listCauseLines({ slips, rules, events = [], guarantee, isMissedGoal, hints }: Cause): CauseLine[] {
   const lines: CauseLine[] = slips.map((text) => ({ kind: "slip", label: slipLabel, text }));
 
   for (const [index, { number, text }] of rules.entries()) {
     const label = index === 0 ? `Rule ${number}${describeEvents(events)}.` : `Or rule ${number}.`;
     lines.push({ kind: "rule", number, label, text });
   }
-  if (guarantee) lines.push({ kind: "guarantee", label: "Broken:", text: guarantee });
+  if (guarantee) lines.push({ kind: "guarantee", label: isMissedGoal ? "Missed goal:" : "Broken:", text: guarantee });
 
-  for (const { name, levels } of hints) lines.push({ kind: "hint", name, label: "Hint:", text: levels[0] ?? "" });
+  for (const hint of hints) {
+    const name = hint.isShared ? undefined : hint.name;
+    lines.push({ kind: "hint", name, label: `${nameHint(hint)}:`, text: hint.levels[0] ?? "" });
+  }
   return lines;
+}
+
+/** What to call a hint in a label or a heading. */
+export function nameHint({ isGeneral }: OfferedHint): string {
+  return isGeneral ? "General hint" : "Hint";
 }
 
 export function formatCauseLine({ label, text }: CauseLine): string {

@@ -7,8 +7,8 @@
  */
 
 import type { RequirementRecord } from "@workbook/grading-core";
-import { rules as codeErrors, type Trace } from "@workbook/harness";
-import type { PropertyFailure } from "@workbook/harness/internal";
+import { rules as codeErrors, type Trace, type TraceViolation } from "@workbook/harness";
+import { classifyMiss, type PropertyFailure } from "@workbook/harness/internal";
 import { findCitedPhrase } from "./compat/cited-phrases.ts";
 import { findMatch, matchesGlob, occursIn } from "./event-patterns.ts";
 import { findGuarantee } from "./guarantees.ts";
@@ -65,36 +65,79 @@ export interface Citation {
   readonly laterStep?: number | undefined;
 }
 
-type Failure = Pick<RequirementRecord, "id" | "title" | "status" | "hint" | "run">;
+type Failure = Pick<RequirementRecord, "id" | "title" | "status" | "hint" | "run" | "missedGoal">;
 
 /**
  * Cites what the first matching row of the citation table says, or else the requirement's own rule and hint. Code that
  * throws has broken no rule unless a row says so, and neither has a search that ended in an error.
+ *
+ * A requirement's rule and title may be about safety, so a missed goal falls back on neither. It states the goal itself.
  */
 export function cite(outline: Outline, failure: Failure): Citation {
   const { steps = [], citations = [] } = outline;
-  const { id, title, status, run } = failure;
+  const { id, status } = failure;
   if (status === "error") return { rules: [] };
 
-  const property = run?.violation?.property ?? "";
-  const isCodeError = (codeErrors as readonly string[]).includes(property);
   const ownRules = steps.flatMap(({ requirements }) => requirements[id] ?? []);
   const row = status === "not-started" ? undefined : findRow(citations, failure);
-  if (!row) return isCodeError ? { rules: [] } : { rules: ownRules, hint: failure.hint || undefined };
+  if (!row) {
+    const hint = failure.hint || undefined;
+    if (isCodeError(failure)) return { rules: [] };
+    return findMiss(failure)
+      ? { rules: [], hint, guarantee: stateGuarantee(outline, failure) }
+      : { rules: ownRules, hint };
+  }
 
   const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
-  if (row.rules.length === 0) {
-    // A title may state a safety property too, which a hang doesn't break.
-    const statement = run?.violation?.kind === "stuck" ? `every run eventually leads to "${property}"` : title;
-    const fallback = isCodeError ? undefined : toSentence(statement);
-    return { rules: [], hint, guarantee: findGuarantee(outline, property) ?? fallback };
-  }
+  if (row.rules.length === 0) return { rules: [], hint, guarantee: stateGuarantee(outline, failure) };
 
   const citedOwnRules = ownRules.filter((rule) => row.rules.includes(rule));
   const rules = [...new Set([...citedOwnRules, ...row.rules])].slice(0, 2);
   const ownStep = steps.findIndex(({ requirements }) => id in requirements) + 1;
   const laterStep = row.step && row.step > ownStep ? row.step : undefined;
   return { rules, hint, laterStep, ...(row.quote && { quotes: { [String(row.rules[0])]: row.quote } }) };
+}
+
+function isCodeError({ run }: Failure): boolean {
+  return codeErrors.some((name) => name === run?.violation?.property);
+}
+
+/** The violated property in plain words. */
+function stateGuarantee(outline: Outline, failure: Failure): string | undefined {
+  const { property } = findViolation(failure);
+  const miss = findMiss(failure);
+  // A guarantee says what holds in every run, and a run that just lacks a wanted outcome may well keep it.
+  if (miss === "unreached") return `At least one run leads to "${property}".`;
+
+  const guarantee = findGuarantee(outline, property);
+  if (guarantee !== undefined || isCodeError(failure)) return guarantee;
+  return miss ? `Every run eventually leads to "${property}".` : toSentence(failure.title);
+}
+
+/** How a failure misses a goal, or `undefined` if it's of another kind. @internal */
+export function findMiss(failure: Pick<Failure, "run" | "missedGoal">): TraceViolation["kind"] {
+  const violation = findViolation(failure);
+  // A script has only one run, so that run is stuck if it ends without the goal.
+  const isStuck = failure.run?.violation?.waits !== undefined || violation.code === "goal-unreached";
+  return classifyMiss(violation) ?? (isStuck ? "stuck" : undefined);
+}
+
+function findViolation({ run, missedGoal }: Pick<Failure, "run" | "missedGoal">): PropertyFailure {
+  if (run?.violation) return run.violation;
+  if (missedGoal === undefined) return { property: "", sentence: "" };
+  return { property: missedGoal, sentence: "", kind: "unreached", code: "goal-unreached" };
+}
+
+/**
+ * What the row that matches a failure goes by: something that `happens` in its run, only the `property` and what
+ * doesn't happen, or `nothing` at all, as a catch-all does. @internal
+ */
+export function weighEvidence({ citations = [] }: Outline, failure: Failure): "happens" | "property" | "nothing" {
+  const row = findRow(citations, failure);
+  if (!row || (row.rules.length === 0 && !row.hints)) return "nothing";
+
+  const namesEvent = row.events?.some((pattern) => !/^(no|never) /.test(pattern));
+  return namesEvent || row.data ? "happens" : "property";
 }
 
 /**
@@ -131,15 +174,26 @@ export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure
   return [...new Set(rows.flatMap(({ rules }) => rules))];
 }
 
-function findRow(citations: readonly CitationRow[], { id, run }: Pick<Failure, "id" | "run">): CitationRow | undefined {
-  const violation = run?.violation ?? { property: "", sentence: "" };
-  const rows = citations.filter((row) => (row.requirements?.includes(id) ?? true) && matchesViolation(row, violation));
+function findRow(
+  citations: readonly CitationRow[],
+  failure: Pick<Failure, "id" | "run" | "missedGoal">,
+): CitationRow | undefined {
+  const { id, run } = failure;
+  const violation = findViolation(failure);
+  const eligible = findMiss(failure) ? citations.filter(mayJudgeGoal) : citations;
+  const rows = eligible.filter((row) => (row.requirements?.includes(id) ?? true) && matchesViolation(row, violation));
   const findIn = (events: readonly RunEvent[]) =>
     rows.find((row) => occursIn(row.events ?? [], events, run?.violation));
 
   const row = findIn(run ? listEvents(run) : []);
   if (run?.violation?.loopFrom === undefined || row?.rules.length !== 0) return row;
   return findIn(listEvents(repeatLoop(run))) ?? row;
+}
+
+/** A row that gives a rule for any failure at all may mean a safety rule, so it doesn't apply to a missed goal. */
+function mayJudgeGoal({ rules, properties, codes, data, says, events = [] }: CitationRow): boolean {
+  const isForAnyFailure = properties.includes("*") && !codes && !data && !says && events.length === 0;
+  return rules.length === 0 || !isForAnyFailure;
 }
 
 /** Appends a second iteration of a livelock's loop. The run has only one, but a row may match on a repeated event. */

@@ -11,9 +11,9 @@
  */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { describeSlip } from "@workbook/grading-core/internal";
-import { stepsAfterStarts } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
-import { type Citation, cite, listSuspectedRules, type Outline } from "./citation.ts";
+import { type Citation, cite, findMiss, listSuspectedRules, type Outline } from "./citation.ts";
+import { chooseHints, type HintChoice, type LessonHint, listOfferedHints, type OfferedHint } from "./hint-choice.ts";
 import {
   failedToLoad,
   findFailureToShow,
@@ -33,9 +33,11 @@ import {
   lacksHistory,
   type Result,
 } from "./position.ts";
+import { toEventNumber } from "./symptoms/run-turns.ts";
 
-export { type CauseLine, formatCauseLine, listCauseLines, slipLabel } from "./cause-lines.ts";
+export { type CauseLine, formatCauseLine, listCauseLines, nameHint, slipLabel } from "./cause-lines.ts";
 export { findGuarantee } from "./guarantees.ts";
+export type { OfferedHint } from "./hint-choice.ts";
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
 export { describeProof, summarizeProof } from "./proof.ts";
@@ -46,24 +48,20 @@ export interface Lesson extends Outline {
   readonly steps: readonly { readonly title: string; readonly requirements: Readonly<Record<string, number>> }[];
   /** The text of each rule by its anchor, such as `rule-1`. */
   readonly rules: Readonly<Record<string, string>>;
-  readonly hints: readonly {
-    readonly name: string;
-    readonly rules?: readonly number[] | undefined;
-    readonly levels: readonly string[];
-  }[];
+  readonly hints: readonly LessonHint[];
 }
 
 /** All that a failure's run contributes to the feedback, so that a grade can be stored without its runs. */
-export interface Diagnosis {
+export interface Diagnosis extends HintChoice {
   /** The broken rule, two if the run can't tell them apart, or none if it doesn't tell. */
   readonly rules: readonly number[];
   readonly quotes?: Citation["quotes"];
   /** The numbers of the events that the rule's pattern matched, as in the diagram. The start is 0. */
   readonly events?: readonly number[] | undefined;
-  /** The names of the hints: one, or one for each of two rules. */
-  readonly hints: readonly string[];
   /** The broken guarantee as a sentence, if no rule is cited. */
   readonly guarantee?: string | undefined;
+  /** True if that guarantee is a goal that the code misses, and not a safety property. */
+  readonly isMissedGoal?: boolean | undefined;
   /** The number of the step that teaches the fix, if it comes after the requirement's own. */
   readonly laterStep?: number | undefined;
   /** If no rule is cited: the rules whose event patterns occur in the run, whichever property it violates. */
@@ -83,13 +81,13 @@ export interface CitedRule {
 }
 
 /** A failure, explained. */
-export interface Explanation extends Pick<Diagnosis, "guarantee" | "events"> {
+export interface Explanation extends Pick<Diagnosis, "guarantee" | "isMissedGoal" | "events"> {
   /** Its `message` is the verdict, and its `run` the counterexample. */
   readonly record: Graded;
   /** The step or the rule that it concerns. Without one, the requirement's title has to do. */
   readonly heading: string | undefined;
   readonly rules: readonly CitedRule[];
-  readonly hints: Lesson["hints"];
+  readonly hints: readonly OfferedHint[];
   /** Likely oversights in the code, each with its file and line. */
   readonly slips: readonly string[];
 }
@@ -300,7 +298,7 @@ export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
 
   const breaksNothing = record.status === "passed" || record.fault === "unfinished" || failedToLoad(record);
   const { hint, ...citation } = breaksNothing ? { rules: [] } : cite(lesson, record);
-  const hints = hint ? [hint] : citation.rules.flatMap((rule) => findHintFor(lesson, rule, record.hint) ?? []);
+  const hints = breaksNothing ? { hints: [] } : chooseHints(lesson, record, { rules: citation.rules, hint });
   const plainness = rankPlainness(record, citation.rules.length > 0);
   const needsSuspects = isVague({ plainness }) && record.status === "failed";
   const suspects = needsSuspects ? listSuspectedRules(lesson, record) : undefined;
@@ -308,7 +306,8 @@ export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
   const verdictKey = violation && `${violation.property}: ${violation.code}`;
   const diagnosis = {
     ...citation,
-    hints: [...new Set(hints)],
+    ...hints,
+    isMissedGoal: findMiss(record) ? true : undefined,
     events: listCitedEvents(record),
     suspects,
     plainness,
@@ -323,18 +322,7 @@ export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
 function listCitedEvents({ run }: Graded): number[] | undefined {
   if (!run?.violation?.citedSteps) return undefined;
 
-  const startCount = run.steps.length - stepsAfterStarts(run.steps.map(({ choice }) => choice));
-  const toNumber = (step: number) => (step < startCount ? 0 : step + 1 - startCount + (run.omittedEvents ?? 0));
-  return [...new Set(run.violation.citedSteps.map(toNumber))];
-}
-
-/**
- * The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first
- * that does.
- */
-function findHintFor({ hints }: Lesson, rule: number, ownHint: string): string | undefined {
-  const names = hints.filter(({ rules }) => rules?.includes(rule)).map(({ name }) => name);
-  return names.includes(ownHint) ? ownHint : names[0];
+  return [...new Set(run.violation.citedSteps.map((step) => toEventNumber(run, step)))];
 }
 
 /** Explains any one failure, whatever the rest of its grade says. */
@@ -347,8 +335,9 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
       number,
       text: diagnosis.quotes?.[number] ?? lesson.rules[`rule-${number}`] ?? "",
     })),
-    hints: diagnosis.hints.flatMap((name) => lesson.hints.find((hint) => hint.name === name) ?? []),
+    hints: listOfferedHints(lesson, diagnosis),
     guarantee: diagnosis.guarantee,
+    isMissedGoal: diagnosis.isMissedGoal,
     events: diagnosis.events,
     slips: record.slips?.map(describeSlip) ?? [],
   };

@@ -9,7 +9,7 @@ import { decodeSource, homeOf, isFile, isFolder, shownPath, type Target, workFol
 import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "./commands.ts";
 import { shortName } from "./exercise.ts";
-import type { CitedRule } from "./feedback.ts";
+import type { CitedRule, OfferedHint } from "./feedback.ts";
 import { readLiveSources } from "./live-sources.ts";
 import { summarizeProof } from "./proof.ts";
 import { npmRun } from "./shell-folder.ts";
@@ -47,6 +47,19 @@ export const maxReportLines = 45;
 /** The file and the anchor of a rule. */
 export function locateRule(exercise: string, { number }: CitedRule): string {
   return `exercises/${exercise}/README.md#rule-${number}`;
+}
+
+/** The command that shows a hint. A shared pattern's hint is about one run and has no command, so this is its text. */
+export function pointToHint(
+  root: string,
+  exercise: string,
+  { name, levels, isGeneral, isShared }: OfferedHint,
+): string {
+  if (isShared) return levels[0] ?? "";
+
+  const command = `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`;
+  // As a shell comment, the remark can be pasted along with the command.
+  return isGeneral ? `${command}  # the general hint for this requirement` : command;
 }
 
 /**

@@ -135,7 +135,7 @@ describe("a long run", () => {
 it.each<[Outcome, string[]]>([
   ["after a crash", ["Rule 2: event 1. Force first.", "Hint: When?"]],
   ["either", ["Rule 1. Count voters.", "Or rule 2. Force first.", "Hint: Who?", "Hint: When?"]],
-  ["uncited", ["Broken: A."]],
+  ["uncited", ["Broken: A.", "General hint: Who?"]],
 ])("a violation of %j gets its labelled lines", (outcome, lines) => {
   const records = grade({ a: outcome }).map((record) => withCitedSteps(() => lesson, record));
   expect(listCauseLines(createFeedback(lesson, records).failure!).map(formatCauseLine)).toEqual(lines);

@@ -87,6 +87,7 @@ export {
   nameWaitingNodes,
   type StuckReason,
 } from "./spec/missed-goal.ts";
+export { findClassName, isProvided } from "./spec/node-roles.ts";
 export { inflect, plural } from "./spec/plural.ts";
 export { neverReached } from "./spec/property.ts";
 export { checkInvariant, detailsOf, type PropertyFailure, toRuleViolation } from "./spec/property-failure.ts";

@@ -6,7 +6,7 @@ import { readFeedback } from "@workbook/course/internal/feedback";
 import type { CompactRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
-import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
+import { readLesson, shortName, stateFolder } from "@workbook/grading/course";
 import {
   describePosition,
   type Explanation,
@@ -27,6 +27,7 @@ import {
   locateRule,
   locateVerdict,
   maxReportLines,
+  pointToHint,
 } from "@workbook/grading/report-text";
 import { sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
@@ -110,19 +111,18 @@ function adviceLines(failure: Explanation): string[] {
   for (const line of listCauseLines(failure)) {
     const text = `${bold(line.label)} ${line.text}`;
     if (line.kind === "rule") lines.push(`${text} ${dim(`(${locateRule(exercise, line)})`)}`);
-    else if (line.kind === "hint") lines.push(hintLine(exercise, line.name));
-    else if (line.kind !== "slip") lines.push(text);
+    else if (line.kind === "guarantee") lines.push(text);
   }
-  return lines;
+  return [...lines, ...hintLines(failure)];
 }
 
-function hintLine(exercise: string, name: string): string {
-  return labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`);
+function hintLines({ record, hints }: Explanation): string[] {
+  return hints.map((hint) => labelled("hint", pointToHint(root, record.exercise, hint)));
 }
 
 /** The commands and the page that go below a failure's screen, where a watch has its keys. */
-export function pointersText({ record, hints }: ShownFailure, target: Target): string {
-  const lines = [...hints.map(({ name }) => hintLine(record.exercise, name)), ...runPointers(record, target)];
+export function pointersText(failure: ShownFailure, target: Target): string {
+  const lines = [...hintLines(failure), ...runPointers(failure.record, target)];
   return indented(lines.join("\n"), 2);
 }
 

@@ -95,12 +95,13 @@ it("heading, rules and hint follow the violated property", () => {
   );
 });
 
-it("a run that doesn't show its cause states the guarantee alone, without the step's title", () => {
+it("a run that doesn't show its cause states the guarantee and the general hint, without the step's title", () => {
   const { grade } = show(fail("forgets", "AC1 agreement"));
   expect(grade).toMatch(
     /Step 6 of \d doesn't pass yet \(forgets\) .* Broken: All nodes that decide reach the same decision\./,
   );
-  expect(grade).not.toMatch(/Rule \d|hint:/);
+  expect(grade).not.toMatch(/Rule \d/);
+  expect(grade).toContain("hint: npm run hint -- 02 the-end # the general hint for this requirement");
 });
 
 it("code that throws cites nothing", () => {

@@ -77,6 +77,8 @@ export interface RequirementRecord extends RequirementResult {
   readonly debrief?: Debrief | undefined;
   /** Likely oversights in the code, such as a missing `await`. They never affect the points. */
   readonly slips?: readonly Slip[] | undefined;
+  /** The goal that no run reached, if that's the failure and there is no run to show for it. @internal */
+  readonly missedGoal?: string | undefined;
   /** The counterexample, or the run of a script. */
   readonly run?: Trace | undefined;
 }
@@ -125,6 +127,7 @@ export function recordOf(
     detail,
     fault,
     faultCode,
+    missedGoal: status === "failed" && !shownRun ? failed?.result.unreached[0] : undefined,
     run: shownRun && withPropertyId(shownRun.trace, shownSearch.conditions),
   };
 }

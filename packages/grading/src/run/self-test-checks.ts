@@ -181,9 +181,14 @@ function checkCitation(root: string, mutant: Mutant, record: RequirementRecord):
   if (breaks === undefined || record.status !== "failed" || record.partial) return undefined;
 
   const lesson = readLesson(root, record.exercise);
-  const { rules: citedRules, hints } = diagnose(lesson, record);
+  const { rules: citedRules, hints, isMissedGoal } = diagnose(lesson, record);
   const describeProblem = (what: string) =>
     `its report cites ${what} for "${record.run?.violation?.property}"; correct the citations in exercise.json`;
+
+  // Without a catch-all row, a mutant's rule is its requirement's, which the report of a missed goal leaves out.
+  const isOwnRule = lesson.steps.some(({ requirements }) => requirements[record.id] === (reportedAs ?? breaks));
+  const hasCatchAll = lesson.citations?.some(({ rules, properties }) => rules.length === 0 && properties.includes("*"));
+  if (isMissedGoal && citedRules.length === 0 && isOwnRule && !hasCatchAll) return undefined;
 
   if (citedRules.length === 0)
     return isUncited ? undefined : `${describeProblem("no rule")}, or add ", but the run doesn't tell" in mutants.diff`;

@@ -4,10 +4,9 @@ import type { Target } from "@workbook/compiler";
 import { toSvg } from "@workbook/diagram";
 import type { GradeSettings, RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "../commands.ts";
-import { readLesson, shortName } from "../exercise.ts";
-import { diagnose } from "../feedback.ts";
-import { formatDebrief } from "../report-text.ts";
-import { npmRun } from "../shell-folder.ts";
+import { readLesson } from "../exercise.ts";
+import { explain } from "../feedback.ts";
+import { formatDebrief, pointToHint } from "../report-text.ts";
 
 /** One annotation. */
 export interface Evidence {
@@ -45,8 +44,8 @@ export function evidenceOf(
   evidence.push({ kind: "searched", message: coverage });
   for (const note of record.notes) evidence.push({ kind: "note", message: note });
 
-  const [hint] = diagnose(readLesson(root, exercise), record).hints;
-  if (hint) evidence.push({ kind: "hint", message: `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${hint}` });
+  const [hint] = explain(readLesson(root, exercise), record).hints;
+  if (hint) evidence.push({ kind: "hint", message: pointToHint(root, exercise, hint) });
   if (trace) evidence.push({ kind: "replay", message: replayCommand(trace, root, target) });
   return evidence;
 }

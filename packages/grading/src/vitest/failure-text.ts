@@ -50,6 +50,6 @@ export function describeFailure(root: string, record: RequirementRecord, target:
 function addPointer(line: CauseLine, root: string, exercise: string): string {
   const text = formatCauseLine(line);
   if (line.kind === "rule") return `${text} (${locateRule(exercise, line)})`;
-  if (line.kind !== "hint") return text;
+  if (line.kind !== "hint" || line.name === undefined) return text;
   return `${text}\n      For more: ${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${line.name} --level 2`;
 }

@@ -55,8 +55,11 @@ function askTerminal(id: string): Said {
   return {
     verdict: findAll(out, /^ {2}✗ (.*)/gm)[0],
     rules: findAll(out, /^ {2}(?:Rule|Or rule) (.*) \(exercises/gm),
-    guarantee: findAll(out, /^ {2}Broken: (.*)/gm)[0],
-    hints: findAll(out, /^ {2}hint: .* (\S+)$/gm).map(question),
+    guarantee: findAll(out, /^ {2}(?:Broken|Missed goal): (.*)/gm)[0],
+    hints: findAll(out, /^ {2}hint: (.*)/gm).map((line) => {
+      const [, name] = /^npm run hint -- \S+ (\S+)/.exec(line) ?? [];
+      return name === undefined ? line : question(name);
+    }),
   };
 }
 
@@ -81,8 +84,8 @@ async function askVitest(id: string, name: string): Promise<Said> {
   return {
     verdict: findAll(text, /^To fix: \S+ (.*)/gm)[0],
     rules: findAll(text, /^(?:Rule|Or rule) (.*)/gm),
-    guarantee: findAll(text, /^Broken: (.*)/gm)[0],
-    hints: findAll(text, /^Hint: (.*)/gm),
+    guarantee: findAll(text, /^(?:Broken|Missed goal): (.*)/gm)[0],
+    hints: findAll(text, /^(?:Hint|General hint): (.*)/gm),
   };
 }
 
@@ -107,7 +110,7 @@ async function askSite(id: string, files: Files): Promise<Said> {
   const said = {
     verdict: (await read(".message"))[0],
     rules: (await read(".rule")).map((text) => text.replace(/^(Rule|Or rule) /, "")),
-    guarantee: (await read(".guarantee"))[0]?.replace("Broken: ", ""),
+    guarantee: (await read(".guarantee"))[0]?.replace(/^(Broken|Missed goal): /, ""),
     hints: await read("[aria-live] p"),
   };
   await page.close();

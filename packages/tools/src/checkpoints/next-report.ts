@@ -2,7 +2,8 @@
 import { CodeFrames, layOut } from "@workbook/diagram/internal";
 import type { GradeSettings } from "@workbook/grading";
 import type { Files } from "@workbook/grading/checkpoints";
-import type { Feedback } from "@workbook/grading/feedback";
+import { readLesson } from "@workbook/grading/course";
+import { diagnose, type Feedback } from "@workbook/grading/feedback";
 import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import type { Trace } from "@workbook/harness";
 
@@ -17,7 +18,10 @@ export async function readReport(feedback: Feedback, settings: GradeSettings): P
 
   const { record, hints } = feedback.failure;
   const openingFiles = record.run ? listOpeningFiles(await addPathsAsGraded(record.run, record, settings)) : [];
-  return { requirement: record.id, hasHint: hints.length > 0, openingFiles };
+  // The general hint counts only if the exercise leaves such a failure to its requirement, by having no catch-all row.
+  const isCited = diagnose(readLesson(settings.root, record.exercise), record).hints.length > 0;
+  const hasHint = isCited || hints.some(({ isGeneral }) => !isGeneral);
+  return { requirement: record.id, hasHint, openingFiles };
 }
 
 function listOpeningFiles(run: Trace): string[] {

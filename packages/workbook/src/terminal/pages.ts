@@ -9,7 +9,7 @@ import { parseSteps, type SectionText, toAnchor, toStory } from "@workbook/cours
 import { readConclusion, readExperiments, readSteps } from "@workbook/course/internal/practice";
 import { recordHint } from "@workbook/course/internal/progress";
 import { homeOf, npmRun, shortName } from "@workbook/grading/course";
-import type { Lesson } from "@workbook/grading/feedback";
+import { nameHint, type OfferedHint } from "@workbook/grading/feedback";
 import { bold, dim, green } from "../colours.ts";
 import { listHints, offerCheckpoint, offerRecipe } from "../commands/hint.ts";
 import { root } from "../installation.ts";
@@ -83,15 +83,18 @@ function toLink(url: string): string {
 }
 
 /** The hints up to a level, which the learner's progress records. Without any, it lists those of the exercise. */
-export function revealHints(id: string, hints: Lesson["hints"], level: number): string {
+export function revealHints(id: string, hints: readonly OfferedHint[], level: number): string {
   const number = shortName(root, id);
   if (hints.length === 0) return `${listHints(id, number)}\n`;
 
-  for (const { name } of hints) recordHint(root, id, name, level);
-  const paragraphs = hints.flatMap(({ name, levels }) => [
-    bold(`Hint ${level} of ${hintLevels}: ${name}`),
-    ...levels.slice(0, level),
+  const lessonHints = hints.filter(({ isShared }) => !isShared);
+  for (const { name } of lessonHints) recordHint(root, id, name, level);
+  const paragraphs = hints.flatMap((hint) => [
+    bold(hint.isShared ? "Hint: what this run shows" : `${nameHint(hint)} ${level} of ${hintLevels}: ${hint.name}`),
+    ...hint.levels.slice(0, level),
   ]);
+  if (lessonHints.length === 0) return `${[...paragraphs, listHints(id, number)].join("\n\n")}\n`;
+
   const notes = [...(level < hintLevels ? [] : offerCheckpoint(id, number)), ...offerRecipe(id, number)];
   return `${[...paragraphs, notes.map((note) => dim(note)).join("\n")].join("\n\n").trimEnd()}\n`;
 }

@@ -27,7 +27,7 @@ import {
 } from "../terminal/pages.ts";
 import { describeKeys, readSize, Screen, type Size } from "../terminal/screen.ts";
 import { GradeView } from "./grade-view.ts";
-import { describeNotice, type Effect, gradeState, hintLevels, type Page, transition, type WatchEvent } from "./keys.ts";
+import { describeNotice, type Effect, gradeState, type Page, transition, type WatchEvent } from "./keys.ts";
 import { WatchPreview } from "./preview.ts";
 import { GradeScheduler } from "./scheduler.ts";
 
@@ -271,7 +271,7 @@ export class WatchSession {
 
   private describeKeys(columns: number): string {
     const { page } = this.state;
-    const hasStrongerHint = page.name === "hint" && page.level < hintLevels && this.listHints().length > 0;
+    const hasStrongerHint = page.name === "hint" && this.listHints().some(({ levels }) => page.level < levels.length);
     if (page.name === "why")
       return describeKeys(
         [

@@ -73,6 +73,7 @@ export function renderAdvice(record: RequirementRecord, { report, reader }: View
     const text = line.kind === "slip" ? linkLocations(line.text) : renderCodeSpans(line.text);
     const more =
       line.kind === "hint" &&
+      line.name !== undefined &&
       html` For more: <code>npm run hint -- ${shortNameOf(record.exercise)} ${line.name}</code>`;
     return html`<p class="advice"><b>${line.label}</b> ${text}${more}</p>`;
   });

@@ -325,8 +325,22 @@ export class GradeState {
 function toGraded(result: RequirementResult): Graded {
   const { record, rules = [], hints = [record.hint], plainness = 0 } = result;
   const { events, quotes, guarantee, laterStep, suspects, verdictKey } = result;
+  const { symptom, generalHint, isMissedGoal } = result;
   return {
     ...record,
-    diagnosis: { rules, hints, events, quotes, guarantee, laterStep, suspects, plainness, verdictKey },
+    diagnosis: {
+      rules,
+      hints,
+      events,
+      quotes,
+      guarantee,
+      laterStep,
+      suspects,
+      plainness,
+      verdictKey,
+      symptom,
+      generalHint,
+      isMissedGoal,
+    },
   };
 }

@@ -3,6 +3,7 @@
  * The hints, below the editor so that they stay in view while the learner types: those for the failure first, and then
  * all others.
  */
+import { nameHint, type OfferedHint } from "@workbook/grading/feedback";
 import { computed } from "vue";
 import { revealOpened } from "../widgets/reveal.ts";
 import type { Workbench } from "../workbench.ts";
@@ -23,12 +24,17 @@ const checkpointStep = computed(() => {
   const step = brokenSteps.value.includes(viewed) ? reached.value : viewed;
   return !experiment && step > 0 && step <= (exercise.checkpointCount ?? 0) ? step : undefined;
 });
+
+function labelOwnHint(hint: OfferedHint, index: number): string {
+  if (index === 0) return nameHint(hint);
+  return ownHints.value[index - 1]?.isShared ? "Hint for the rule" : "Hint for the other rule";
+}
 </script>
 
 <template>
   <section class="strip hints" aria-label="Hints" tabindex="0" @toggle.capture="revealOpened($event.target)">
-    <HintLevels v-for="(hint, index) in ownHints" :key="hint.name" class="own" :open="index === 0" :hint="hint" :label="index === 0 ? 'Hint' : 'Hint for the other rule'">
-      <StepCheckpoint v-if="checkpointStep" :bench="bench" :step="checkpointStep" />
+    <HintLevels v-for="(hint, index) in ownHints" :key="hint.name" class="own" :open="index === 0" :hint="hint" :label="labelOwnHint(hint, index)">
+      <StepCheckpoint v-if="checkpointStep && !hint.isShared" :bench="bench" :step="checkpointStep" />
     </HintLevels>
     <component :is="ownHints.length > 0 ? 'details' : 'div'" v-if="otherHints.length > 0">
       <summary v-if="ownHints.length > 0">Other hints</summary>

@@ -1,0 +1,204 @@
+/** The hints that need no citation: the patterns that all exercises share, and the general hint. */
+import type { RequirementRecord } from "@workbook/grading-core";
+import type { Trace, TraceStep, TraceViolation } from "@workbook/harness";
+import { describe, expect, it } from "vitest";
+import type { CitationRow } from "../src/citation.ts";
+import { explain, formatCauseLine, type Lesson, listCauseLines } from "../src/feedback.ts";
+
+type Effect = TraceStep["effects"][number];
+/** A node, what happens to it, and its effects. `gets` and `loses` take the oldest such message in flight to it. */
+type Line = readonly [node: string, cause: string, ...effects: Effect[]];
+
+const send = (to: string, type: string): Effect => ({ kind: "send", to, message: { type } });
+const timer: Effect = { kind: "setTimer", name: "wait", ms: 1 };
+const force: Effect = { kind: "force", record: "done" };
+const commit: Effect = { kind: "decide", decision: "commit" };
+const abort: Effect = { kind: "decide", decision: "abort" };
+
+function toTrace(lines: readonly Line[], violation: Partial<TraceViolation>): Trace {
+  const messages: Trace["messages"] = [];
+  const taken = new Set<number>();
+  const take = (to: string, type: string | undefined) => {
+    const found = messages.find((one) => one.to === to && Object(one.body).type === type && !taken.has(one.number));
+    if (!found) throw new Error(`no ${type} is in flight to ${to}`);
+    taken.add(found.number);
+    return found.number;
+  };
+
+  const steps = lines.map(([node, cause, ...effects], sentAt) => {
+    const [kind, type, cut] = cause.split(" ");
+    const step = { effects, sent: [], lost: [], printed: [] };
+    if (kind === "loses") return { ...step, choice: { kind: "drop", message: take(node, type) } };
+
+    const crash = cut ? { afterEffects: effects.length, survivors: 0 } : undefined;
+    const choice =
+      kind === "gets" ? { kind: "deliver", message: take(node, type), crash } : { kind, node, name: "wait" };
+    for (const effect of effects.filter((one) => one.kind === "send"))
+      messages.push({
+        number: messages.length,
+        from: node,
+        to: effect.to,
+        kind: "message",
+        body: effect.message,
+        sentAt,
+      });
+    return { ...step, node, choice };
+  });
+  const verdict = { property: "the goal", sentence: "", code: "any", step: steps.length - 1, ...violation };
+  return { steps, messages, violation: verdict, labels: { provided: ["given"] } } as unknown as Trace;
+}
+
+const catchAll: CitationRow = { rules: [], properties: ["*"] };
+
+function explainRun(run: Trace | undefined, citations = [catchAll], fields: Partial<RequirementRecord> = {}) {
+  const lesson: Lesson = {
+    steps: [{ title: "First", requirements: { safe: 1 } }],
+    citations,
+    rules: { "rule-1": "Never disagree.", "rule-2": "Always respond." },
+    hints: [
+      { name: "own", rules: [1], levels: ["Who?", "", ""] },
+      { name: "responding", rules: [2], levels: ["When?", "", ""] },
+    ],
+  };
+  const record = { id: "safe", title: "nodes agree", status: "failed", hint: "own", searches: [{}], run, ...fields };
+  return explain(lesson, record as RequirementRecord);
+}
+
+const hintNames = (...args: Parameters<typeof explainRun>) => explainRun(...args).hints.map(({ name }) => name);
+const causeLines = (...args: Parameters<typeof explainRun>) => listCauseLines(explainRun(...args)).map(formatCauseLine);
+
+const quiet = { kind: "stuck", data: { reason: "quiet" } } as const;
+const loopFrom = (step: number) => ({ kind: "stuck", data: { reason: "cycle" }, loopFrom: step }) as const;
+const asks: Line = ["c", "start", send("p", "ask"), timer];
+const responds: Line = ["p", "gets ask", send("c", "answer")];
+const asksAgain: Line = ["c", "timer", send("p", "ask"), timer];
+const deadEnd = toTrace([asks, responds, ["c", "gets answer"]], quiet);
+
+describe("a shared pattern", () => {
+  it.each<[pattern: string, says: string, Line[], Partial<TraceViolation>]>([
+    ["unforced-record", "c writes a record without forcing", [asks], { data: { unforced: "lost", unforcedAt: "c" } }],
+    [
+      "timer-after-decision",
+      'c decides in event 2, but its timer "wait" is still running, and fires in event 3',
+      [asks, responds, ["c", "gets answer", commit], ["c", "timer", abort]],
+      {},
+    ],
+    [
+      "effect-before-record",
+      "c decides commit in event 2, and crashes",
+      [asks, responds, ["c", "gets answer cut", commit], ["c", "restart", send("p", "ask")]],
+      {},
+    ],
+    [
+      "ignored-log",
+      "it sends the same request again in event 4",
+      [asks, responds, ["c", "gets answer", force], ["c", "crash"], ["c", "restart", send("p", "ask")]],
+      {},
+    ],
+    ["idle-restart", "c restarts in event 2, but then sends nothing", [asks, ["c", "crash"], ["c", "restart"]], quiet],
+    ["lost-message", "`ask` from c to p is lost in event 1", [asks, ["p", "loses ask"]], quiet],
+    [
+      "ignored-response",
+      "c gets `answer` from p in event 2",
+      [asks, responds, ["c", "gets answer"], ["c", "timer", abort]],
+      {},
+    ],
+    ["unanswered-request", "p gets `ask` from c in event 1", [asks, ["p", "gets ask"], asksAgain], loopFrom(1)],
+    [
+      "idle-timer",
+      `c's timer "wait" fires in event 1`,
+      [
+        ["c", "start", timer],
+        ["c", "timer", timer],
+      ],
+      loopFrom(1),
+    ],
+    [
+      "endless-retry",
+      "c keeps getting the same `answer` from p",
+      [asks, responds, ["c", "gets answer", send("p", "ask")]],
+      loopFrom(1),
+    ],
+    ["dead-end", "c gets `answer` from p in event 2, but sends nothing", [asks, responds, ["c", "gets answer"]], quiet],
+  ])("%s says: %s", (name, says, lines, violation) => {
+    const levels = [expect.stringContaining(says)];
+    expect(explainRun(toTrace(lines, violation)).hints).toEqual([{ name, levels, isShared: true }]);
+  });
+
+  it.each<[string, Line[], Partial<TraceViolation>]>([
+    ["a timer that was set with the decision", [asks, responds, ["c", "gets answer", commit, timer], asksAgain], {}],
+    ["a lost message that is sent again", [asks, asksAgain, ["p", "loses ask"]], loopFrom(1)],
+    ["a request that is answered earlier in the loop", [asks, asksAgain, responds, ["p", "gets ask"]], loopFrom(1)],
+    ["a request whose receiver crashes", [asks, ["p", "gets ask"], ["p", "crash"], asksAgain], loopFrom(3)],
+    [
+      "a node that the course provides",
+      [
+        ["c", "start", send("given", "ask")],
+        ["given", "gets ask"],
+      ],
+      quiet,
+    ],
+    [
+      "a node that has reported its result",
+      [asks, responds, ["c", "gets answer", { kind: "emit", observation: 1 }]],
+      quiet,
+    ],
+    ["a restart that hasn't had time to go on", [asks, ["c", "crash"], ["c", "restart"]], { kind: "stuck" }],
+    [
+      "a request that is rightly repeated after a restart",
+      [asks, ["c", "crash"], ["c", "restart", send("p", "ask")]],
+      {},
+    ],
+    [
+      "a node that still lacks a response",
+      [["c", "start", send("p", "ask"), send("q", "ask")], responds, ["c", "gets answer"], ["c", "timer", abort]],
+      {},
+    ],
+  ])("doesn't blame %s", (_, lines, violation) => {
+    expect(hintNames(toTrace(lines, violation))).toEqual(["own"]);
+  });
+
+  it.each<[string, Partial<CitationRow>, string[]]>([
+    ["gives way to a row that matches an event", { events: ["c receives answer"] }, ["responding"]],
+    ["comes before the hint that a row names for the property", { hints: ["responding"] }, ["dead-end", "responding"]],
+    ["replaces a hint that only belongs to the row's rule", { events: ["never * crashes"] }, ["dead-end"]],
+  ])("%s", (_, row, names) => {
+    expect(hintNames(deadEnd, [{ rules: [2], properties: ["the goal"], ...row }])).toEqual(names);
+  });
+});
+
+describe("the general hint", () => {
+  it("is offered, and called so, if nothing else matches", () => {
+    const run = toTrace([asks], {});
+    expect(explainRun(run).hints).toMatchObject([{ name: "own", isGeneral: true }]);
+    expect(causeLines(run)).toEqual(["Broken: Nodes agree.", "General hint: Who?"]);
+    expect(causeLines(run, [])).toEqual(["Rule 1. Never disagree.", "General hint: Who?"]);
+  });
+
+  it("is that of the requirement's rule, if the requirement names none", () => {
+    expect(hintNames(undefined, [catchAll], { hint: "" })).toEqual(["own"]);
+  });
+
+  it("is offered for a second decision, but not for code that throws", () => {
+    expect(hintNames(toTrace([asks], { property: "second-decision" }))).toEqual(["own"]);
+    expect(hintNames(toTrace([asks], { property: "handler-threw" }))).toEqual([]);
+  });
+});
+
+describe.each<[string, CitationRow[]]>([
+  ["no citations", []],
+  ["a catch-all", [catchAll]],
+  ["a rule for any failure", [{ rules: [1], properties: ["*"], requirements: ["safe"] }]],
+])("with %s, a missed goal cites neither the requirement's rule nor its title", (_, citations) => {
+  const always = 'Missed goal: Every run eventually leads to "the goal".';
+  const sometimes = 'Missed goal: At least one run leads to "the goal".';
+
+  it.each<[string, Trace | undefined, string]>([
+    ["in a stuck run", toTrace([asks], { kind: "stuck" }), always],
+    ["in a script", toTrace([asks], { code: "goal-unreached" }), always],
+    ["if no run reaches it", toTrace([asks], { kind: "unreached" }), sometimes],
+    ["without a run to show", undefined, sometimes],
+  ])("%s", (_, run, line) => {
+    expect(causeLines(run, citations, run ? {} : { missedGoal: "the goal" })).toEqual([line, "General hint: Who?"]);
+  });
+});
