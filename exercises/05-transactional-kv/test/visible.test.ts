@@ -14,11 +14,11 @@ import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import { noDeadlock, noLockLeak, noStarvation } from "@workbook/properties";
 import { expect } from "vitest";
-import { store } from "#given/cluster.ts";
+import { store, storeWithOldCopies } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { sparesTheReader } from "./decisions.ts";
 import { checkEqualValues } from "./equal-values.ts";
-import { allAreOver, commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
+import { allAreOver, commits, finds, forcesNothing, oneAnswer, strictlySerializable } from "./history.ts";
 import { checkUnderEach, crashes, crashOfEach, onOneShard, serializable } from "./serializable.ts";
 import { wishes as lockRequests } from "./waits.ts";
 
@@ -216,6 +216,19 @@ async function checkLateCommitRequests(tools: RequirementTools): Promise<void> {
   });
 }
 
+/**
+ * A votes `read`, restarts, and votes No when it's asked again. The manager crashes too, and can then receive either
+ * vote. Its answer must stay the same.
+ */
+async function checkChangedVote({ explore }: RequirementTools): Promise<void> {
+  const result = await explore(storeWithOldCopies({ transactions: "r x, w y 1" }), {
+    ...endlessDuplicates,
+    faults: { ...none, ...crashes({ A: 1, manager: 1 }) },
+    always: [oneAnswer],
+  });
+  expect(result).toHold();
+}
+
 requirement(
   "a commit survives on both shards, whichever nodes crash, even twice",
   { id: "durable", points: 5, concept: "write-ahead log", mutant: "does-not-force-prepared", hint: "what-to-force" },
@@ -224,6 +237,7 @@ requirement(
     await checkLostDecision(tools);
     await checkTwoInDoubt(tools);
     await checkLateCommitRequests(tools);
+    await checkChangedVote(tools);
   },
 );
 
