@@ -4,7 +4,7 @@ import { Shard } from "#submission/shard.ts";
 import { TransactionManager } from "#submission/transaction-manager.ts";
 import { Client, type ClientSettings } from "./client.ts";
 import { LastClient } from "./last-client.ts";
-import { BusyClient, LateReader, type Load, planReadBack } from "./load.ts";
+import { BusyClient, DelayedClient, LateReader, type Load, LogFiller, planReadBack } from "./load.ts";
 import { plansOf } from "./plan.ts";
 import { lookalikeNode, lookalikeShards, manyShards, type ShardMap, twoShards } from "./shard-map.ts";
 
@@ -122,4 +122,22 @@ export const longHistory = defineCluster("long-history", ({ length }: { readonly
     return new BusyClient(ctx, { shards, manager, attempts: 20 }, { plans, each: plans.length, looksBack: false });
   };
   return { nodes: { c1, ...createServers(shards) }, inFlightCap: 2_000 };
+});
+
+/** T1 writes x and y. While it's still open, c2 commits `length` other transactions on A, and then c3 reads x and y. */
+export const openTransaction = defineCluster("open-transaction", ({ length }: { readonly length: number }) => {
+  const otherKeys = Array.from({ length }, (_, index) => `a${index + 1}`);
+  const settings = { shards: { A: ["x", ...otherKeys], B: ["y"] }, manager, attempts: 20 };
+  const createLoad = (transactions: string) => {
+    const plans = plansOf(transactions);
+    return { plans, each: plans.length, looksBack: false };
+  };
+
+  const nodes: Record<NodeId, NodeFactory> = {
+    T1: (ctx) => new BusyClient(ctx, { ...settings, attempts: 1 }, createLoad("w x 1, w y 1")),
+    c2: (ctx) => new LogFiller(ctx, settings, createLoad(otherKeys.map((key) => `w ${key}`).join(" | "))),
+    c3: (ctx) => new DelayedClient(ctx, settings, createLoad("r x | r y")),
+    ...createServers(settings.shards),
+  };
+  return { nodes, inFlightCap: 2_000 };
 });

@@ -1,6 +1,6 @@
 /** A client with many transactions. Most transactions read a key before they write it. */
 import type { NodeId } from "@workbook/harness";
-import { Client, type ClientSettings } from "./client.ts";
+import { Client, type ClientSettings, type Shown } from "./client.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { ShardMap } from "./shard-map.ts";
 
@@ -114,6 +114,24 @@ export class LateReader extends BusyClient {
 
   protected override pauseMs(): number {
     return 2_000;
+  }
+}
+
+/** A client that begins with a timer, so that the grader can pause it until its turn. */
+export class DelayedClient extends BusyClient {
+  override onStart(): void {
+    this.ctx.setTimer("again", 1);
+  }
+}
+
+/** A client that only fills the logs. It hardly pauses, and reports nothing but its end. */
+export class LogFiller extends DelayedClient {
+  protected override pauseMs(): number {
+    return 1;
+  }
+
+  protected override show(shown: Shown): void {
+    if (shown.type === "over") super.show(shown);
   }
 }
 

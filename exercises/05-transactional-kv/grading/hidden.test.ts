@@ -24,7 +24,7 @@ import {
   type StoreSearch,
   serializable,
 } from "../test/serializable.ts";
-import { checkLongHistory } from "./long-history.ts";
+import { checkLongHistory, checkOpenTransaction } from "./long-history.ts";
 
 const transfer = "w x 1, w y 1";
 
@@ -112,6 +112,9 @@ requirement(
     // A late duplicate of a read takes a lock for a transaction that has ended. The shard must release it on its own.
     const { cluster, ...conditions } = store.orphanedLocks();
     expect(await tools.simulate(cluster, conditions)).toHold();
+
+    // Fuzzing can find a bad compaction too, but its run wouldn't show the cause.
+    await checkOpenTransaction(tools);
 
     expect(await tools.fuzz({ clusters: 22, ...store.faultProfile, scenarios })).toHold();
     await checkLongHistory(tools);

@@ -90,6 +90,13 @@ export class Client {
   }
 }
 
+/** A client that only fills a shard's log, and reports nothing but its end. */
+export class LogFiller extends Client {
+  protected override report(report: Report): void {
+    if (report.type === "done") super.report(report);
+  }
+}
+
 /** The part of the context that a transaction may use. */
 function restrict({ id, call, send, sleep, now, random }: Context<Message, number>): ClientContext<Message> {
   return { id, call, send, sleep, now, random };

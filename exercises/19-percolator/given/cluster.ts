@@ -3,7 +3,7 @@ import { defineCluster, lookalike, type NodeFactory, type NodeId } from "@workbo
 import { Shard } from "#submission/shard.ts";
 import { Transaction } from "#submission/transaction.ts";
 import { BusyClient, planLastClient } from "./busy-client.ts";
-import { Client, type OpenTransaction } from "./client.ts";
+import { Client, LogFiller, type OpenTransaction } from "./client.ts";
 import { DyingWriters, lastOldTimestamp, yieldToWriters } from "./dying-writers.ts";
 import { Oracle } from "./oracle.ts";
 import { parsePlans } from "./plan.ts";
@@ -110,4 +110,19 @@ export const longHistory = defineCluster("long-history", ({ length }: { readonly
 
   const T1: NodeFactory = (ctx) => new Client(ctx, connect(shards), parsePlans([...writes, reads].join("; ")));
   return { nodes: { T1, ...createServers(shards) }, inFlightCap: 2_000, answersAtOnce: true };
+});
+
+/** T1 transfers 30 from Ann to Bob. While it's still open, T2 writes `length` other keys, and then T3 reads both accounts. */
+export const openTransaction = defineCluster("open-transaction", ({ length }: { readonly length: number }) => {
+  const otherKeys = Array.from({ length }, (_, index) => `k${index + 1}`);
+  const shards = { A: ["ann", "bob", ...otherKeys] };
+  const writes = otherKeys.map((key, index) => `w ${key} ${index + 1}`).join("; ");
+
+  const nodes: Record<NodeId, NodeFactory> = {
+    T1: (ctx) => new Client(ctx, connect(shards), parsePlans("w ann 70, w bob 130")),
+    T2: (ctx) => new LogFiller(ctx, connect(shards), parsePlans(`pause, ${writes}`)),
+    T3: (ctx) => new Client(ctx, connect(shards), parsePlans("pause, r ann, r bob")),
+    ...createServers(shards),
+  };
+  return { nodes, inFlightCap: 2_000, answersAtOnce: true };
 });

@@ -15,7 +15,7 @@ import { type BusyStore, busyStore } from "#given/cluster.ts";
 import { checkLongFaults, checkRepeatedLocks } from "../test/outlast.ts";
 import { allFinish, canCommit, safety } from "../test/properties.ts";
 import { check } from "../test/search.ts";
-import { checkLongHistory } from "./long-history.ts";
+import { checkLongHistory, checkOpenTransaction } from "./long-history.ts";
 
 requirement(
   "a transaction's outcome stands, whatever other transactions do to its primary key",
@@ -136,6 +136,9 @@ requirement(
     // These catch code that gives up: a fault lasts longer, or a key is locked more often, than any limit in the code.
     await checkLongFaults(tools);
     await checkRepeatedLocks(tools);
+
+    // Fuzzing can find a bad compaction too, but its run wouldn't show the cause.
+    await checkOpenTransaction(tools);
 
     const network = { latency: logNormal(8, 120), faultsMs, healingMs: 600_000 };
     expect(await tools.fuzz({ clusters: 10, ...network, scenarios })).toHold();

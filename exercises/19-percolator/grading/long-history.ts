@@ -1,17 +1,24 @@
-/** Catches a shard that loses old commits, because it compacts its log badly or recovers only a part of it. */
+/** Catches a shard that loses old commits or locks, because it compacts its log badly or recovers only a part of it. */
 import type { RequirementTools } from "@workbook/grading";
 import { always, type Monitor } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import type { Report } from "#given/client.ts";
-import { longHistory } from "#given/cluster.ts";
+import { longHistory, openTransaction } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import type { Access } from "../test/history.ts";
-import { allFinish } from "../test/properties.ts";
+import { allFinish, safety } from "../test/properties.ts";
 
-/** The number of transactions. Within this range, it exceeds every count in the learner's code. */
-const lengths = { min: 300, max: 1_500 };
+const maxLength = 1_500;
+
+/** A number of transactions that exceeds every count in the learner's code, up to `maxLength`. */
+async function chooseLength({ retryCounts }: RequirementTools, minLength: number): Promise<number> {
+  const counts = ((await retryCounts?.()) ?? []).filter((count) => count < maxLength);
+  return Math.min(maxLength, Math.max(minLength, ...counts.map((count) => Math.ceil(1.5 * count))));
+}
+
+const oneLongRun = { seeds: 1, latency: constant(1), isStressTest: true, audits: false };
 
 interface Ledger {
   readonly committed: PersistentRecord<Value>;
@@ -45,22 +52,44 @@ const durability = always("durability", ledger, ({ committed, last }) => {
 });
 
 /** A client commits to many keys and reads them all back, while their shard restarts now and then. */
-export async function checkLongHistory({ simulate, retryCounts }: RequirementTools): Promise<void> {
-  const counts = ((await retryCounts?.()) ?? []).filter((count) => count < lengths.max);
-  const length = Math.min(lengths.max, Math.max(lengths.min, ...counts.map((count) => Math.ceil(1.5 * count))));
+export async function checkLongHistory(tools: RequirementTools): Promise<void> {
+  const length = await chooseLength(tools, 300);
 
-  const result = await simulate(longHistory({ length }), {
-    seeds: 1,
-    latency: constant(1),
+  const result = await tools.simulate(longHistory({ length }), {
+    ...oneLongRun,
     waitsForGoals: true,
-    isStressTest: true,
-    audits: false,
     shrinkingEvents: 2_000,
     faults: { ...calm, crash: { A: 8 / length }, exact: true, outage: constant(10) },
+    directedRestarts: { servers: ["A"] },
     faultsMs: 200 * length,
     healingMs: 600_000,
     always: [durability],
     eventually: [allFinish(["T1"])],
+  });
+  expect(result).toHold();
+}
+
+/**
+ * T1 keeps its locks during a long history, and is read back after a restart. Correct code may roll it back before its
+ * commit point, and may make the other clients wait, so only safety is checked.
+ */
+export async function checkOpenTransaction(tools: RequirementTools): Promise<void> {
+  const length = await chooseLength(tools, 30);
+
+  const result = await tools.simulate(openTransaction({ length }), {
+    ...oneLongRun,
+    faults: calm,
+    openWork: {
+      name: "T1",
+      needs: ({ from, to }) => from === "T1" && to === "A",
+      servers: ["A"],
+      writer: "T2",
+      endsHistory: ({ kind }) => kind === "emit",
+      reader: "T3",
+    },
+    faultsMs: 1_000 + 50 * length,
+    healingMs: 20_000,
+    always: safety,
   });
   expect(result).toHold();
 }

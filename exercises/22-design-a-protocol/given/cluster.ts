@@ -19,6 +19,8 @@ export type Market = {
   readonly gapMs?: number;
   /** Adds the later customer, who comes to `agency2` at this time and buys whatever is left. */
   readonly laterMs?: number;
+  /** Adds two customers at `agency2`, whom the grader pauses until their turn: ben with this many trips, and cal. */
+  readonly history?: number;
 };
 
 /** The name of the customer who arrives at `laterMs`, to buy whatever is left. */
@@ -26,13 +28,19 @@ export const laterCustomer = "zoe";
 
 /** Each customer's plan, by name. */
 export function planCustomers(market: Market): Map<NodeId, Plan> {
-  const { seats, rooms, customers = 1, agencies = 1, trips = 1, gapMs = 0, laterMs } = market;
+  const { seats, rooms, customers = 1, agencies = 1, trips = 1, gapMs = 0, laterMs, history } = market;
   const plans = new Map<NodeId, Plan>();
 
   for (const [index, name] of ["ann", "ben", "cal", "dee"].slice(0, customers).entries()) {
     const agency = index % agencies === 0 ? "agency" : "agency2";
     const waitMs = { booked: gapMs, refused: gapMs };
     plans.set(name, { agency, startMs: 0, maxTrips: trips, maxRefusals: trips, waitMs });
+  }
+
+  if (history !== undefined) {
+    const delayed = { agency: "agency2", startMs: 1, waitMs: { booked: 0, refused: 0 } };
+    plans.set("ben", { ...delayed, maxTrips: history, maxRefusals: history });
+    plans.set("cal", { ...delayed, maxTrips: 2, maxRefusals: 1 });
   }
 
   if (laterMs !== undefined) {

@@ -15,7 +15,7 @@ import { expect } from "vitest";
 import type { Market } from "#given/cluster.ts";
 import { checkLongFaults } from "../test/outlast.ts";
 import { restarting, sample, search, single, withLaterCustomer } from "../test/search.ts";
-import { checkLongHistory } from "./long-history.ts";
+import { checkLongHistory, checkOpenTrip } from "./long-history.ts";
 
 // The maximum probability of each fault in a random run.
 const networkFaults = { drop: 0.3, duplicate: 0.6, delayedDuplicate: 0.5, slow: 0.3 };
@@ -80,6 +80,9 @@ requirement(
     // Catches code that gives up, or forgets a trip after a while: each fault lasts longer than any limit in the code.
     await checkLongFaults(tools);
     await checkOverlappingOutages(tools);
+
+    // Fuzzing can find a bad compaction too, but its run wouldn't show the cause.
+    await checkOpenTrip(tools);
 
     // Catches bugs that take many trips, such as recovering only the end of the log.
     expect(await tools.fuzz({ clusters: 9, scenarios })).toHold();

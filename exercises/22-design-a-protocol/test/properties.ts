@@ -17,6 +17,7 @@ export function createProperties(market: Market) {
   };
 
   return {
+    monitor,
     safety: [
       invariant("only requested trips", ({ stray }) => stray),
       invariant("nothing is sold twice", findDoubleSale),
@@ -79,7 +80,8 @@ function findDoomedTrip({ entries }: Ledger, market: Market): Diagnosis | undefi
   return { code: "doomed", sentence: `the ${goods[other]} for ${halfSold.trip} is sold, ${shortage}`, subjects: [] };
 }
 
-function findIncompleteTrip({ entries }: Ledger): Diagnosis | undefined {
+/** Rule 2, for the trips in a ledger. */
+export function findIncompleteTrip({ entries }: Ledger): Diagnosis | undefined {
   for (const entry of entries.filter(isCommitted)) {
     const missing = providers.find((provider) => entry[provider] === 0);
     if (!missing) continue;

@@ -7,7 +7,7 @@ import { Shard } from "#submission/shard.ts";
 import { Client } from "./client.ts";
 import { epsilonMs } from "./messages.ts";
 import { Server } from "./server.ts";
-import { type Plan, planRush, type Rush, type Story, stories } from "./stories.ts";
+import { type Plan, planLongHistory, planRush, type Rush, type Story, stories } from "./stories.ts";
 import { type Offset, Time } from "./time.ts";
 
 /** A workload from `stories.ts`, and the skew of each node's clock. */
@@ -60,4 +60,9 @@ const mixedOffsets: readonly Offset[] = [epsilonMs, -epsilonMs, "erratic", epsil
 /** Many people and jobs, with all kinds of clocks. */
 export const rush = defineCluster("rush", (size: Rush) =>
   buildCluster(planRush(size), (_, index) => mixedOffsets[(size.seed + index) % mixedOffsets.length] ?? 0),
+);
+
+/** Many payments. Ann's clock is fast, so a shard can serve some of Bob's reads while she holds its lock. */
+export const longHistory = defineCluster("long-history", ({ payments }: { readonly payments: number }) =>
+  buildCluster(planLongHistory(payments), (node) => (node === "ann" ? epsilonMs : -epsilonMs)),
 );

@@ -130,3 +130,13 @@ export function planRush({ people, jobs, seed }: Rush): Plan {
   const names = Array.from({ length: people }, (_, index) => `c${index + 1}`);
   return Object.fromEntries(names.map((name) => [name, Array.from({ length: jobs }, pickJob)]));
 }
+
+/** Ann deposits $1 into both x and y, again and again, while Bob keeps auditing them. */
+export function planLongHistory(payments: number): Plan {
+  const changes = both.map((shard) => ({ shard, amount: 1 }));
+  const deposit = (index: number): Job => ({ shards: both, payment: { tx: `T${index + 1}`, changes } });
+  return {
+    ann: [...Array.from({ length: payments }, (_, index) => deposit(index)), audit(both)],
+    bob: Array.from({ length: payments }, () => audit(both)),
+  };
+}

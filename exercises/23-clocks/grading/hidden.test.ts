@@ -16,6 +16,7 @@ import { bank, listShards, rush, type Setup } from "#given/cluster.ts";
 import { planRush, type Rush, stories } from "#given/stories.ts";
 import { allFinish } from "../test/properties.ts";
 import { restarting, safety, search } from "../test/search.ts";
+import { checkLongHistory } from "./long-history.ts";
 
 /**
  * The faults that a search may inject, by name. Losses aren't needed: the provided code retransmits, so to a shard, a
@@ -154,5 +155,6 @@ requirement(
     expect(
       await tools.fuzz({ clusters: 12, latency: logNormal(10, 200), faultsMs: 2_000, healingMs: 200_000, scenarios }),
     ).toHold();
+    await checkLongHistory(tools);
   },
 );

@@ -7,7 +7,7 @@ import { Directory } from "./directory.ts";
 import { Operator } from "./operator.ts";
 import { Server } from "./server.ts";
 import { openStore } from "./store.ts";
-import { createOpening, type Plan, planRush, planStory, type Rush, type Setup } from "./stories.ts";
+import { createOpening, type Plan, planOpenMove, planRush, planStory, type Rush, type Setup } from "./stories.ts";
 
 function buildCluster(plan: Plan): ClusterShape {
   const { clients, movers, shards } = plan;
@@ -30,3 +30,8 @@ export const bank = defineCluster("bank", (setup: Setup) => buildCluster(planSto
 
 /** Many clients, rows and moves. */
 export const rush = defineCluster("rush", (size: Rush) => buildCluster(planRush(size)));
+
+/** One move, and many moves of another range. */
+export const openMove = defineCluster("open-move", ({ moves }: { readonly moves: number }) =>
+  buildCluster(planOpenMove(moves)),
+);

@@ -141,6 +141,20 @@ export function planStory({ story, stops = ["b"], extraRows = 0, moveAtMs }: Set
   return { clients: stories[story](), movers: { mover }, shards, rows: 1, extraRows };
 }
 
+/**
+ * The range x moves to b, and y moves back and forth. Ann writes x by her old route, and reads it by a fresh one. She
+ * and the second mover begin with a timer, so that the grader can pause them until their turn.
+ */
+export function planOpenMove(moves: number): Plan {
+  const stops = Array.from({ length: moves }, (_, index) => (index % 2 === 0 ? "b" : "a"));
+  return {
+    clients: { ann: [{ ...deposit, delayMs: 1 }, freshRead] },
+    movers: { mover: { range: "x", stops: ["b"] }, mover2: { range: "y", stops, delayMs: 1 } },
+    shards: ["a", "b"],
+    rows: 1,
+  };
+}
+
 /** A large plan on three shards. The range x moves `moves` times, and with a second mover, so does y or z. */
 export type Rush = {
   readonly clients: number;

@@ -21,6 +21,7 @@ import type { Fault } from "../test/faults.ts";
 import { listRules } from "../test/properties.ts";
 import { checkArrival, search, searchEach, searchOnly, slowMove } from "../test/search.ts";
 import { recordOf } from "../test/world.ts";
+import { checkOpenMove } from "./long-history.ts";
 
 requirement(
   "a range can move back, while messages of its first move are still in flight",
@@ -261,6 +262,9 @@ requirement(
   async (tools) => {
     for (const { faults, ...setup } of Object.values(searches)) await searchEach(tools, setup, faults);
     await checkLongFaults(tools);
+
+    // Fuzzing can find a bad compaction too, but its run wouldn't show the cause.
+    await checkOpenMove(tools);
 
     const network = { latency: logNormal(10, 100), faultsMs: 8_000, healingMs: 200_000 };
     expect(await tools.fuzz({ clusters: 10, ...network, scenarios })).toHold();

@@ -14,6 +14,8 @@ export interface Demands {
   readonly allowsLeftovers?: boolean;
   /** No move may be cancelled. In a search, any timer can fire first, so only a simulation can demand this. */
   readonly mustArrive?: boolean;
+  /** A mover that the run pauses for good, so its moves needn't return. */
+  readonly pausedMover?: string;
 }
 
 function findUnfinishedJob({ clients }: Plan, { results }: World): Diagnosis | undefined {
@@ -25,9 +27,13 @@ function findUnfinishedJob({ clients }: Plan, { results }: World): Diagnosis | u
   return undefined;
 }
 
-function findUnfinishedMove({ movers }: Plan, world: World, { mustArrive }: Demands): Diagnosis | undefined {
+function findUnfinishedMove(
+  { movers }: Plan,
+  world: World,
+  { mustArrive, pausedMover }: Demands,
+): Diagnosis | undefined {
   for (const [mover, { range, stops, insists }] of Object.entries(movers)) {
-    if (world.isDown[mover]) continue;
+    if (world.isDown[mover] || mover === pausedMover) continue;
 
     if ((mustArrive || insists) && world.owners[range] !== stops.at(-1))
       return { code: "never-arrives", sentence: `the range ${range} never gets to ${stops.at(-1)}`, subjects: [] };

@@ -5,6 +5,7 @@ export { type Outlasted, type OutlastSpec, outlast, outlastConfig } from "./outl
 export { PropertyChecker } from "./property-checker.ts";
 export { describeEnding, followLiveRun, showEnding } from "./run-ending.ts";
 export { simulateWith } from "./simulate.ts";
+export { isDirected } from "./simulation.ts";
 export { showStuckRun } from "./stuck-run.ts";
 export type { Unchecked } from "./witness.ts";
 export { type SeedCoverage, WorkloadRunner } from "./workload-runner.ts";

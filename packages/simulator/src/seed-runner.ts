@@ -2,6 +2,8 @@
 import type { Cluster, Effect, NodeId, Observed } from "@workbook/harness";
 import { isAllowed, type MessageInFlight, type ModelNode } from "@workbook/harness/internal";
 import { type FaultCounts, resolveAliases, slowLinkFactor } from "./fault-injector.ts";
+import { OpenWorkRun } from "./long-history/open-work-run.ts";
+import { RestartingRun } from "./long-history/restarting-run.ts";
 import { crashPointOf, type LatencyBounds, perform, type ScriptedMove, survivorsOf, toleranceMs } from "./move.ts";
 import {
   type CheckedProperties,
@@ -77,12 +79,12 @@ export class SeedRunner {
   run(
     seed: number,
     seedOptions: SeedOptions = {},
-    createRun = (setup: RunSetup) => new SimulatedRun(setup),
+    createRun = (setup: RunSetup) => this.createRun(setup),
   ): Promise<SeedResult> {
     return this.runChecked(seed, seedOptions, (setup) => this.setLimits(createRun(setup)));
   }
 
-  record(seed: number, createRun = (setup: RunSetup) => new SimulatedRun(setup)): Promise<Recording> {
+  record(seed: number, createRun = (setup: RunSetup) => this.createRun(setup)): Promise<Recording> {
     return this.runRecorded(seed, (setup) => this.setLimits(createRun(setup)));
   }
 
@@ -99,6 +101,12 @@ export class SeedRunner {
   /** A runner that repeats this run. */
   forResult({ options }: SeedResult): SeedRunner {
     return options ? new SeedRunner(this.cluster, options) : this;
+  }
+
+  private createRun(setup: RunSetup): SimulatedRun {
+    const { openWork, directedRestarts } = this.options;
+    if (openWork?.plan) return new OpenWorkRun(setup, openWork, openWork.plan);
+    return directedRestarts ? new RestartingRun(setup, directedRestarts) : new SimulatedRun(setup);
   }
 
   private setLimits(run: SimulatedRun): SimulatedRun {

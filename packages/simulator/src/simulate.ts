@@ -3,6 +3,7 @@
 import { type Cluster, describeCluster } from "@workbook/harness";
 import { buildCounterexample, reportNondeterminism } from "./counterexample.ts";
 import { type FaultCounts, type FaultKind, noFaults } from "./fault-injector.ts";
+import { OpenWorkRunner } from "./long-history/open-work-runner.ts";
 import { describeEnding } from "./run-ending.ts";
 import { type SeedResult, SeedRunner } from "./seed-runner.ts";
 import { yieldInterval } from "./simulated-run.ts";
@@ -26,7 +27,9 @@ import { checkWitness } from "./witness.ts";
  * @throws Refusal when the executor cannot load the nodes
  */
 export async function simulate(cluster: Cluster, options: SimulateOptions): Promise<Simulation> {
-  return simulateWith(new SeedRunner(cluster, options), cluster, options);
+  const { openWork } = options;
+  const runner = openWork ? new OpenWorkRunner(cluster, options, openWork) : new SeedRunner(cluster, options);
+  return simulateWith(runner, cluster, options);
 }
 
 /** Like {@link simulate}, with a runner that may give each seed its own options. */
@@ -49,7 +52,7 @@ export async function simulateWith(
     ...(violation && { violation }),
     ...listGaps(batch, options),
     todos: [...new Set(samples.flatMap(({ todo }) => todo ?? []))],
-    notes: violation ? describeShrinking(violation) : [],
+    notes: violation ? describeFinding(violation, options) : [],
     coverage: summarizeCoverage(outcome, describeSampling(options), samples),
     runs: samples.map(({ seed, events, virtualMs, digest }) => ({ seed, events, virtualMs, digest })),
   };
@@ -225,6 +228,14 @@ export function summarizeCoverage(
     faults,
     summary: `${label}: ${description}; ${totals}`,
   };
+}
+
+/** A run that holds work open is neither random nor shrunk. */
+function describeFinding(violation: SampledViolation, { openWork }: SimulateOptions): string[] {
+  if (!openWork) return describeShrinking(violation);
+
+  const setup = `the network loses the messages of ${openWork.name} on purpose, to keep it open while ${openWork.writer} fills the logs`;
+  return violation.trace.omittedEvents ? [setup, describeEnding(violation)] : [setup];
 }
 
 function describeShrinking(violation: SampledViolation): string[] {

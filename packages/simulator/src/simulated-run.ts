@@ -97,7 +97,7 @@ export class SimulatedRun implements Driver {
   /** The number of events since virtual time last advanced. */
   private eventsAtThisTime = 0;
   /** Faults to apply once the current step has finished. */
-  private readonly pendingFaults: { readonly node: ModelNode; readonly fault: "crash" | NodeFault }[] = [];
+  protected readonly pendingFaults: { readonly node: ModelNode; readonly fault: "crash" | NodeFault }[] = [];
   /** The node that restarts in the current step. */
   private restartingNode: ModelNode | undefined;
   /** Events for nodes that are paused. */

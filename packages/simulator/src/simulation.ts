@@ -1,6 +1,7 @@
 /** The options and results of a simulation. */
 import type { Always, Coverage, CrashCuts, Goal, LiveExecutor, SearchResult, Violation } from "@workbook/harness";
 import { describeSwarm, type FaultCounts, hasFaults, type Swarm } from "./fault-injector.ts";
+import type { DirectedRestarts, OpenWork } from "./long-history/options.ts";
 import type { Observer } from "./property-checker.ts";
 import { describeLatency, type Latency } from "./random-numbers.ts";
 import type { Unchecked, Witness } from "./witness.ts";
@@ -64,6 +65,14 @@ export interface SimulateOptions extends SimulationConfig {
    * reports it as "not checked". Default: none.
    */
   readonly witness?: Witness | undefined;
+  /** Crashes servers right after they've compacted their logs, and after other chosen steps. @internal */
+  readonly directedRestarts?: DirectedRestarts;
+  /**
+   * Keeps some work open during a long history, and then restarts the servers. This replaces the random faults, and
+   * `faultsMs` limits the history.
+   * @internal
+   */
+  readonly openWork?: OpenWork;
   /**
    * Lets a run go on past `healingMs` while a goal is missing, for several times as many events, so that slow code
    * passes. Default: false.
@@ -117,13 +126,18 @@ export function seedsOf(seeds: SimulateOptions["seeds"]): readonly number[] {
 /** Seeds and configuration in one line: `100 seeds, latency 5 ms, no faults`. */
 export function describeSampling(options: SimulationConfig & Pick<SimulateOptions, "seeds">): string {
   const { latency, faults, faultsMs, healingMs, crashCuts } = completeConfig(options);
-  const swarm = describeSwarm(faults);
+  const swarm = isDirected(options) && !hasFaults(faults) ? "directed faults" : describeSwarm(faults);
 
   const atomic = crashCuts === "handlers" ? ["atomic handlers"] : [];
   const phases = hasFaults(faults)
     ? [`${formatCount(faultsMs)} ms of faults, ${formatCount(healingMs)} ms to heal`]
     : [];
   return [describeSeeds(options.seeds), `latency ${describeLatency(latency)}`, ...atomic, swarm, ...phases].join(", ");
+}
+
+/** Whether the runs have faults that their profile doesn't list. */
+export function isDirected(options: SimulationConfig): boolean {
+  return "openWork" in options || "directedRestarts" in options;
 }
 
 function describeSeeds(seeds: SimulateOptions["seeds"]): string {

@@ -244,7 +244,8 @@ function crashMark(trace: Trace, index: number): Mark {
   const last = (effects as readonly Effect[]).findLast(isCrashPoint);
   if (!last) return { kind: "crash", text: `crashes before any effect${lossNote}` };
   const text = `crashes after it ${labels.describeCrashPoint(last, node, index)}${lossNote}`;
-  // In a list, the preceding effects already show where the crash happens.
+  // In a list, the preceding effects already show where the crash happens, but a compaction's records may not fit.
+  if (last.kind === "compact") return { kind: "crash", text };
   return { kind: "crash", text, shortText: `then crashes${lossNote}` };
 }
 

@@ -2,7 +2,7 @@
 import { type Conditions, describeConditions, type Faults, type Network } from "@workbook/harness";
 import { budgetNames, budgetOf } from "@workbook/harness/internal";
 import { describeSampling, seedsOf } from "@workbook/simulator";
-import { hasFaults } from "@workbook/simulator/internal";
+import { hasFaults, isDirected } from "@workbook/simulator/internal";
 
 /** How often the adversary may cause one kind of fault. */
 interface FaultLimit {
@@ -41,5 +41,6 @@ function listLimits(faults: Faults, fault: keyof Faults): FaultLimit[] {
 
 export function scopeOfSimulation(options: Parameters<typeof describeSampling>[0]): SearchScope {
   const runs = seedsOf(options.seeds).length;
-  return { kind: "simulation", description: describeSampling(options), runs, hasFaults: hasFaults(options.faults) };
+  const isFaulty = hasFaults(options.faults) || isDirected(options);
+  return { kind: "simulation", description: describeSampling(options), runs, hasFaults: isFaulty };
 }
