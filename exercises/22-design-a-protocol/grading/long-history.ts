@@ -40,14 +40,14 @@ export async function checkLongHistory(tools: RequirementTools): Promise<void> {
 
 const openTrip = "ann-1";
 
-/** Whether a message is part of the protocol for Ann's trip. Her own messages aren't, so she hears of any promise. */
-function concernsOpenTrip({ from, to, body }: Envelope): boolean {
-  if (from === "ann" || to === "ann") return false;
+/** Whether a message to or from this provider is about Ann's trip. The other nodes can go on, and may promise her the trip. */
+function concernsOpenTrip(provider: string, { from, to, body }: Envelope): boolean {
+  if (from !== provider && to !== provider) return false;
   return from === "agency" || to === "agency" || JSON.stringify(body).includes(openTrip);
 }
 
 /**
- * Ann's trip stays open while Ben buys everything else. After a restart, Cal asks for what it has reserved. Correct code
+ * Ann's trip stays open at one provider while Ben buys everything else. After a restart, Cal asks for what it has reserved. Correct code
  * may give the trip up, and may make the others wait, so no other trip has to be completed.
  */
 export async function checkOpenTrip(tools: RequirementTools): Promise<void> {
@@ -59,17 +59,19 @@ export async function checkOpenTrip(tools: RequirementTools): Promise<void> {
     findIncompleteTrip({ ...ledger, entries: ledger.entries.filter(({ trip }) => trip === openTrip) });
 
   // A provider can oversell only if the other one has something left.
-  for (const market of [
-    { seats: stock, rooms: stock + 2, history },
-    { seats: stock + 2, rooms: stock, history },
-  ]) {
+  const markets = {
+    airline: { seats: stock, rooms: stock + 2, history },
+    hotel: { seats: stock + 2, rooms: stock, history },
+  };
+
+  for (const [provider, market] of Object.entries(markets)) {
     const { safety, monitor } = createProperties(market);
     const result = await tools.simulate(travel(market), {
       ...oneLongRun,
       faults: calm,
       openWork: {
         name: openTrip,
-        needs: concernsOpenTrip,
+        needs: (message) => concernsOpenTrip(provider, message),
         servers,
         writer: "ben",
         endsHistory: (effect) => effect.kind === "send" && Object(effect.message).trip === `ben-${history}`,
