@@ -33,9 +33,13 @@ export class TcpTransport {
   async listen(id: NodeId, receive: (from: NodeId, message: Message) => void): Promise<void> {
     const server = createServer((socket) => {
       this.incomingSockets.add(socket);
-      socket.on("error", () => {}); // A killed process resets its connections.
       socket.on("close", () => this.incomingSockets.delete(socket));
-      createInterface({ input: socket }).on("line", (line) => {
+
+      // A killed process resets its connections. Until it closes, the reader emits the socket's errors as its own.
+      const lines = createInterface({ input: socket });
+      socket.on("error", () => {});
+      lines.on("error", () => {});
+      lines.on("line", (line) => {
         const frame = parseFrame(line);
         if (frame?.to === id) receive(frame.from, frame.message);
       });

@@ -1,4 +1,5 @@
 /** Messages between processes; here all of them are in one. */
+import { once } from "node:events";
 import { connect } from "node:net";
 import type { Message } from "@workbook/harness";
 import getPort from "get-port";
@@ -54,6 +55,18 @@ describe("TCP on the loopback interface", () => {
       { timeout: 10_000 },
     );
     expect(heard[0]).toEqual(["a", { type: "found" }]);
+  });
+
+  it("keeps receiving after a sender resets its connection in the middle of a line", async () => {
+    const ports = await twoPorts();
+    const heard = await listening(transport(ports), "b");
+    const socket = connect(ports.b, "127.0.0.1");
+    socket.write('{"from":"a","to":"b","message":{"type":"before"}}\n{"from":"a"');
+    await vi.waitFor(() => expect(heard).toHaveLength(1), { timeout: 10_000 });
+    await once(socket.resetAndDestroy(), "close");
+
+    transport(ports).send("a", "b", { type: "after" });
+    await vi.waitFor(() => expect(heard.at(-1)).toEqual(["a", { type: "after" }]), { timeout: 10_000 });
   });
 
   it("ignores a truncated line, and one for another node", async () => {

@@ -11,6 +11,7 @@ import { buildPage } from "@workbook/workbook/internal/site/protocol";
 import { defineConfig, type HeadConfig, type Plugin, type TransformContext } from "vitepress";
 import { listPreviewTags } from "./link-previews.ts";
 import { authorOptions, previewOptions, withoutSourceMaps } from "./local/dev-options.ts";
+import { ignoreResets } from "./local/ignore-resets.ts";
 import { siteFilesOnly } from "./local/site-files-only.ts";
 import { insertAnswers } from "./markdown/answers.ts";
 import { layOutReference } from "./markdown/api-layout.ts";
@@ -171,6 +172,7 @@ export default defineConfig({
     resolve: { alias: [{ find: /^@docsearch\/css$/, replacement: "@docsearch/css/dist/button.css" }] },
     plugins: [
       siteFilesOnly(),
+      ignoreResets,
       developmentPage,
       leanPrerendering,
       searchRanking,

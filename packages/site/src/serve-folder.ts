@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { closeWithSource } from "@workbook/workbook/internal/serving/loopback";
 import sirv from "sirv";
 
 export interface ServedSite {
@@ -28,8 +29,11 @@ export async function serveFolder(folder: string): Promise<ServedSite> {
     },
   });
 
-  const server = createServer(handler).listen(0, "127.0.0.1");
-  await once(server, "listening");
+  const server = createServer((request, response) => {
+    closeWithSource(response);
+    handler(request, response);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
   return { at: (path) => `http://127.0.0.1:${port}${path}`, close: () => server.close().closeAllConnections() };
 }

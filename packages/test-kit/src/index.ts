@@ -7,3 +7,4 @@ export { createTempFolder, folderWith, writeFiles } from "./folders.ts";
 export { getPage } from "./get-page.ts";
 export { git } from "./git.ts";
 export { canLinkFiles, canLinkFolders, hasGit, isUnix, keepsCreationTimes } from "./system.ts";
+export { startVisit, waysToLeave, webSocketHeaders } from "./visitor.ts";

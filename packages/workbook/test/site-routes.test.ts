@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { readProgress } from "@workbook/course/internal/progress";
 import { hashVisibleRequirements } from "@workbook/grading/edition";
-import { canLinkFiles, createTempFolder, writeFiles } from "@workbook/test-kit";
+import { canLinkFiles, createTempFolder, startVisit, waysToLeave, writeFiles } from "@workbook/test-kit";
 import { beforeEach, describe, expect, it } from "vitest";
 import { root } from "../src/installation.ts";
 import { createKey } from "../src/site/access.ts";
@@ -212,4 +212,15 @@ it("records a grade only if it's about the code and the requirements on disk", a
   writeFiles(folder, { "given/cluster.ts": "export const updated = true;" });
   const { version: updated } = await send("GET", "src/files");
   await expectRefusal("course-changed", () => send("POST", "src/grade", { ...grade, version: updated }));
+});
+
+it.each(waysToLeave)("a page that $way in the middle of a save changes nothing", async ({ leave }) => {
+  const body = JSON.stringify({ path: "new.ts", text: "new", replaces: null });
+  const headers = { origin, authorization: `Bearer ${key}`, "content-length": String(body.length + 1) };
+  const visitor = await startVisit(`${origin}/__work/${id}/src/files`, headers, "PUT");
+  visitor.write(body);
+  await send("GET", "src/files");
+  await once(leave(visitor), "close");
+
+  expect(Object.keys((await send("GET", "src/files")).files)).toEqual(["shop.ts"]);
 });

@@ -11,6 +11,7 @@ import { get } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { startVisit, waysToLeave, webSocketHeaders } from "@workbook/test-kit";
 import { hideKey } from "@workbook/workbook/internal/serving/one-time-links";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { launch } from "./evidence.ts";
@@ -60,13 +61,7 @@ async function ask(port: number | string, path: string): Promise<string> {
 }
 
 function opensSocket(port: number | string, path: string): Promise<boolean> {
-  const headers = {
-    connection: "upgrade",
-    upgrade: "websocket",
-    "sec-websocket-version": "13",
-    "sec-websocket-key": btoa("sixteen letters."),
-  };
-  return once(get({ host: "127.0.0.1", port, path, headers, agent: false }), "upgrade").then(
+  return once(get({ host: "127.0.0.1", port, path, headers: webSocketHeaders, agent: false }), "upgrade").then(
     ([, socket]) => socket.destroy().destroyed,
     () => false,
   );
@@ -153,6 +148,29 @@ function testVitest(): void {
   });
 }
 
+function testLeavingVisitors(): void {
+  it.each(waysToLeave)("every server and child goes on after a visitor $way", async ({ leave }) => {
+    await Promise.all([ask(site.port, "/"), ask(ui.port, ui.pathname + ui.search)]);
+    const listChildren = () => [...findProcesses("preview.ts"), ...findProcesses("ui-process.ts")];
+    const children = listChildren();
+    const token = `?token=${ui.searchParams.get("key")}`;
+
+    for (const port of [site.port, ui.port, findPort("preview.ts"), findPort("ui-process.ts")]) {
+      for (const path of ["/", "/unknown", ui.pathname, "/__vitest_api__"]) {
+        const url = `http://127.0.0.1:${port}${path}${token}`;
+        const visitors = await Promise.all([startVisit(url), startVisit(url, webSocketHeaders)]);
+        // By the time of this response, the server has read the earlier requests.
+        await ask(port, "/unknown");
+        for (const visitor of visitors) leave(visitor);
+      }
+    }
+
+    expect(await ask(site.port, "/")).toMatch(/^200 /);
+    expect(await ask(ui.port, ui.pathname + ui.search)).toMatch(/^200 /);
+    expect(listChildren()).toEqual(children);
+  });
+}
+
 function testOpenLesson(): void {
   it("tells of the failed build, and gives the editor its focus back when a new preview reloads the page", async () => {
     const browser = await launch();
@@ -199,6 +217,7 @@ describe.runIf(process.platform === "linux")("the first start of a clone (needs 
 
   testPreview();
   testVitest();
+  testLeavingVisitors();
   testOpenLesson();
 
   it("shows why the build has failed, and still serves a lesson that has changed since", async () => {

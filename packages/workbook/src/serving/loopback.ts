@@ -8,7 +8,7 @@ import {
   request as sendRequest,
 } from "node:http";
 import { connect, type Server as NetServer } from "node:net";
-import { type Duplex, pipeline } from "node:stream";
+import { type Duplex, finished, pipeline, type Readable } from "node:stream";
 import type { RunningSite } from "../ports.ts";
 
 export const loopback = "127.0.0.1";
@@ -25,15 +25,27 @@ export function pathOf({ url = "" }: IncomingMessage): string {
   return url.replace(/\?.*/s, "");
 }
 
+/**
+ * Ties a stream that is piped into the response to it: if either fails or the visitor leaves, the other is closed.
+ * `pipe` alone leaves its source open, and on newer versions of Node.js, `pipeline` throws if the visitor has left.
+ */
+export function closeWithSource(response: ServerResponse): void {
+  response.once("pipe", (source: Readable) => {
+    source.on("error", () => response.destroy());
+    finished(response, () => source.destroy());
+  });
+}
+
 export function forward(request: IncomingMessage, response: ServerResponse, port: number): void {
   const { method, url: path, headers } = request;
   const outgoing = sendRequest({ host: loopback, port, method, path, headers, agent: false }, (answer) => {
     response.writeHead(answer.statusCode ?? 502, answer.headers);
-    pipeline(answer, response, () => {});
+    closeWithSource(response);
+    answer.pipe(response);
   });
 
   outgoing.on("error", () => response.destroy());
-  response.once("close", () => outgoing.destroy());
+  finished(response, () => outgoing.destroy());
   request.pipe(outgoing);
 }
 

@@ -41,7 +41,7 @@ export function sendReload(response: ServerResponse): void {
 
 /**
  * Holds a request until the work is done. A navigation gets a page that says what it's waiting for instead.
- * @returns true if the work has succeeded, and the caller has yet to respond
+ * @returns true if the work has succeeded, and the visitor is still waiting for the caller's response
  */
 export async function waitFor(
   work: Promise<unknown>,
@@ -51,7 +51,8 @@ export async function waitFor(
 ): Promise<boolean> {
   try {
     const done = work.then(() => true);
-    if (await (isNavigation(request) ? Promise.race([done, setImmediate(false)]) : done)) return true;
+    const isDone = await (isNavigation(request) ? Promise.race([done, setImmediate(false)]) : done);
+    if (isDone) return !request.socket.destroyed;
 
     const body = `<progress aria-label="Working"></progress><p>${texts.explanation}</p><script>${waitScript}</script>`;
     send(response, 202, "text/html", renderPage(texts.title, body));

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import sirv from "sirv";
-import { pathOf } from "../serving/loopback.ts";
+import { closeWithSource, pathOf } from "../serving/loopback.ts";
 import { send } from "../serving/waiting.ts";
 
 /** @param next takes the requests for files that the site doesn't have; by default, they get its 404 page */
@@ -27,6 +27,7 @@ export function serveBuiltFiles(folder: string, script: string): FileHandler {
     // The site's own 404 page redirects URLs that have moved.
     const sendNotFound = async () =>
       send(response, 404, "text/html", (await readPage("404.html")) ?? "Page not found.");
+    closeWithSource(response);
     sendFile(request, response, next ?? sendNotFound);
   };
 }

@@ -134,7 +134,7 @@ export class CloneSite {
     if (isFromOldBuild) return send(response, 404, "text/plain", "The course has changed. Reload the page.");
 
     const isReady = await waitFor(this.generateReference(), referenceTexts, request, response);
-    if (isReady && !request.socket.destroyed) await this.handle(request, response);
+    if (isReady) await this.handle(request, response);
   }
 
   private async showBuild(request: IncomingMessage, response: ServerResponse): Promise<void> {
