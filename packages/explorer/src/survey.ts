@@ -35,6 +35,8 @@ import { type Move, MoveClass } from "./search/move.ts";
 import { progressReporter, Search } from "./search/search.ts";
 
 const defaultSurveyStates = 200_000;
+/** The bound of each cluster once one has reached the full bound. The joined graph has to fit in memory. */
+const statesAfterBound = 25_000;
 
 /** A cluster, and the executor that runs its nodes. */
 export interface Subject {
@@ -53,7 +55,14 @@ export interface SurveyOptions<S> {
   /** The monitor whose state is part of each global state. */
   readonly watch: Monitor<S>;
   /** Returns the flaw of the graph of all clusters, if it has one. */
-  readonly judge: (graph: StateGraph<S>) => Flaw | undefined;
+  readonly judge: ((graph: StateGraph<S>) => Flaw | undefined) & {
+    /**
+     * Declares that a flaw in any part of the graph is a flaw of the whole, so that a survey which reaches its bound
+     * still judges the states that it has seen. Leave it out if the judge concludes anything from the absence of a state
+     * or a transition.
+     */
+    readonly acceptsPartialGraph?: boolean;
+  };
   /** Goals that must be reachable in at least one of the clusters. */
   readonly sometimes?: readonly Goal[];
   /** Limits for each cluster; 200,000 states if left out. */
@@ -105,7 +114,10 @@ export async function survey<S>(subjects: readonly Subject[], options: SurveyOpt
 
   // A node that counts its heartbeats has finitely many states only without the count.
   const reducedSubjects = mapResults(subjects, (result) => ({ ...result, ...result.effective }));
-  return runSurvey(reducedSubjects, options);
+  // Leaving fields out merges states that the judge should tell apart. That's only worth it for the whole graph.
+  const reduced = await runSurvey(reducedSubjects, { ...options, judge: (wholeGraph) => options.judge(wholeGraph) });
+  const wouldLoseTodos = reduced.outcome === "bounded" && exact.todos.length > 0;
+  return wouldLoseTodos ? exact : reduced;
 }
 
 function mapResults(subjects: readonly Subject[], map: (result: StepResult) => StepResult): Subject[] {
@@ -160,26 +172,34 @@ class SurveyAttempt<S> {
   }
 
   async run(): Promise<Survey<S>> {
+    const { judge, bound } = this.options;
+    const states = bound?.states ?? defaultSurveyStates;
+    let isPartial = false;
+
     this.searchedClusters.length = 0;
     for (const toSearch of this.clusters) {
-      const searchedCluster = this.createSearch(toSearch);
+      const searchedCluster = this.createSearch(toSearch, isPartial ? Math.min(states, statesAfterBound) : states);
       this.searchedClusters.push(searchedCluster);
       await searchedCluster.search.run();
 
       const { stopReason, findings } = searchedCluster.search;
       const { violation, todos } = findings;
       if (violation) return this.reportViolation(searchedCluster, violation.failure, violation.state, violation.move);
-      if (stopReason) return this.summarize(stopReason === "bound" ? "bounded" : "stopped");
-      if (todos.size > 0) return this.summarize("exhausted");
+      if (stopReason === "asked") return this.summarize("stopped");
+
+      isPartial ||= stopReason === "bound";
+      if (isPartial && !judge.acceptsPartialGraph) return this.summarize("bounded");
+      if (todos.size > 0) return this.summarize(isPartial ? "bounded" : "exhausted");
     }
 
     const graph = joinSearches<S>(this.searchedClusters);
-    const flaw = this.options.judge(graph);
-    const result = flaw ? await this.reportFlaw(graph, flaw) : this.summarize("exhausted");
-    return { ...result, graph };
+    const flaw = judge(graph);
+    const result = flaw ? await this.reportFlaw(graph, flaw) : this.summarize(isPartial ? "bounded" : "exhausted");
+    // A caller may conclude from an absence too.
+    return isPartial ? result : { ...result, graph };
   }
 
-  private createSearch({ subject, system }: ClusterToSearch): SearchedCluster {
+  private createSearch({ subject, system }: ClusterToSearch, maxStates: number): SearchedCluster {
     const { options } = this;
     const { monitors } = system;
     const watch = options.watch as Monitor<unknown>;
@@ -187,7 +207,7 @@ class SurveyAttempt<S> {
       conditions: this.conditions,
       monitors,
       inFlightCap: subject.cluster.inFlightCap,
-      states: options.bound?.states ?? defaultSurveyStates,
+      states: maxStates,
       keepsGraph: true,
       checkIn: progressReporter(options, this.effort),
     });

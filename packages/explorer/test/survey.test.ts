@@ -10,10 +10,12 @@ import {
   sometimes,
   sourceOf,
 } from "@workbook/harness";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { type SurveyOptions, survey } from "../src/index.ts";
 import { clusterOf } from "./support/toy.ts";
 import { Coordinator, twoPhase } from "./support/two-phase.ts";
+
+type Judge = SurveyOptions<number>["judge"];
 
 const decisionCount: Monitor<number> = {
   name: "decisions",
@@ -124,7 +126,7 @@ describe("a survey", () => {
 
   it("a flaw gets a shortest counterexample in the cluster where it occurs", async () => {
     const clusters = ballots.map((votes) => twoPhase(votes, Coordinator));
-    const judge: SurveyOptions<number>["judge"] = ({ globals }): Flaw => {
+    const judge: Judge = ({ globals }): Flaw => {
       const global = globals.findIndex(({ cluster, seen }) => cluster === 1 && seen === 3);
       return { property: "toy", sentence: "all have decided", global };
     };
@@ -179,5 +181,37 @@ describe("a survey", () => {
     const { outcome, graph } = await surveyHere({ bound: { states: 5 } });
     expect(outcome).toBe("bounded");
     expect(graph).toBeUndefined();
+  });
+});
+
+describe("a survey that reaches its bound", () => {
+  const bound = { states: 20 };
+  const acceptingParts = (judge: Judge): Judge => Object.assign(judge, { acceptsPartialGraph: true });
+
+  it("searches the other clusters too, and reports a flaw in what it has seen", async () => {
+    const clusters = ballots.map((votes) => twoPhase(votes, Coordinator));
+    const judge = acceptingParts(({ globals }) => {
+      const global = globals.findIndex(({ cluster, seen }) => cluster === 3 && seen === 1);
+      return { property: "toy", sentence: "a node has decided", global };
+    });
+    expect((await surveyHere({ bound }, clusters.slice(0, 1))).outcome).toBe("bounded");
+
+    const { outcome, violation, brokenIn, graph } = await surveyHere({ bound, judge }, clusters);
+    expect({ outcome, graph }).toEqual({ outcome: "violated", graph: undefined });
+    expect(brokenIn).toBe(clusters[3]);
+    expect(violation!.trace.steps.at(-1)!.effects).toContainEqual(expect.objectContaining({ kind: "decide" }));
+  });
+
+  it("stays unfinished and has no graph if the judge finds nothing in that part", async () => {
+    const judge = vi.fn(() => undefined);
+    const { outcome, graph } = await surveyHere({ bound, judge: acceptingParts(judge) });
+    expect({ outcome, graph }).toEqual({ outcome: "bounded", graph: undefined });
+    expect(judge).toHaveBeenCalledOnce();
+  });
+
+  it("never calls a judge that needs the whole graph", async () => {
+    const judge = vi.fn(() => undefined);
+    expect((await surveyHere({ bound, judge })).outcome).toBe("bounded");
+    expect(judge).not.toHaveBeenCalled();
   });
 });

@@ -127,6 +127,25 @@ it("a survey without goals costs no points either if it reaches its bound", asyn
   expect(record).toMatchObject(excused);
 });
 
+it.each([
+  { acceptsPartialGraph: true, survey: "judged-in-part" },
+  { acceptsPartialGraph: false, survey: "not-judged" },
+])("a requirement whose survey was $survey says so, and doesn't reassure", async ({ acceptsPartialGraph, survey }) => {
+  const judge = Object.assign(() => undefined, { acceptsPartialGraph });
+  const options = { network: "multiset", bound: { states: 100 } } as const;
+  const explore: RequirementBody = async (tools) =>
+    expectResult(await tools.explore(pinging({}), { ...options, faults: none })).toHold();
+  expect((await grade(explore)).unproved).toContain("you don't need to change anything");
+
+  const record = await grade(async (tools) => {
+    await explore(tools);
+    expectResult(await tools.survey([pinging({})], { ...options, watch: clusterMonitor, judge })).toHold();
+  });
+  expect(record).toMatchObject({ status: "passed", unchecked: [{ code: "limit-reached", survey }] });
+  expect(record.unproved).toContain("attempts of client");
+  expect([record.unproved, ...record.notes].join()).not.toContain("need to change");
+});
+
 it.each([true, false])("a search says that it tried one length of a delay from the clock: %s", async (stillClock) => {
   const body: RequirementBody = async ({ explore }) =>
     expectResult(await explore(pinging({ givesUpAt: 1 }), { network: "multiset", faults: none })).toHold();

@@ -142,6 +142,9 @@ export function noStateBesideBothOutcomes(graph: StateGraph): Flaw | undefined {
   };
 }
 
+/** States that were seen together stay so, whatever the rest of the graph holds. */
+noStateBesideBothOutcomes.acceptsPartialGraph = true;
+
 /** For each local state, the nearest global state in which another node has this outcome. */
 function findNearestConcurrent(graph: StateGraph, outcome: Decision): Map<number, number> {
   const nearest = new Map<number, number>();

@@ -22,7 +22,7 @@ export interface Witness {
 /** Something that a simulation set out to check, and didn't. It says nothing against the code. */
 export type Unchecked =
   | { readonly code: "witness-not-reached"; readonly witness: string; readonly seen: number; readonly needed: number }
-  | { readonly code: "limit-reached" }
+  | { readonly code: "limit-reached"; readonly survey?: "judged-in-part" | "not-judged" }
   | { readonly code: "faults-skipped"; readonly skipped: number }
   | { readonly code: "runs-skipped"; readonly skipped: number }
   | { readonly code: "count-not-exceeded"; readonly count: number; readonly skipped: number; readonly planned: number };

@@ -234,10 +234,14 @@ export function slownessText(cause: string, slips: readonly string[] = []): stri
   return [...slipLines({ slips }), dim(`This grade takes longer than usual: ${cause}`)].join("\n");
 }
 
-/** Says once which requirements passed by testing, and why the first one's search did not finish. */
+/** Says once which requirements passed by testing, and why the search of one of them did not finish. */
 function describeUnproved(records: readonly RequirementRecord[]): string | undefined {
   const unprovedRecords = records.filter(({ complete }) => !complete);
-  const reason = unprovedRecords[0]?.unproved;
+  // Another requirement's reason may say that all is well, which isn't known of one with a gap.
+  const recordWithGap = unprovedRecords.find(({ unchecked }) => unchecked);
+  const reason = recordWithGap
+    ? (recordWithGap.unproved ?? "the search did not finish.")
+    : unprovedRecords[0]?.unproved;
   return reason && dim(`note: ${joinIds(unprovedRecords)}: tested, not proved: ${reason}`);
 }
 

@@ -96,6 +96,7 @@ export function recordOf(
   const shownRun = shownSearch && runOf(shownSearch);
   const unchecked = status === "passed" ? collectUnchecked(searches) : [];
   const caveats = status === "passed" ? listCaveats(unchecked, log) : [];
+  const unproved = status === "passed" ? explainUnproved(unchecked, log) : undefined;
 
   return {
     id: options.id,
@@ -120,8 +121,8 @@ export function recordOf(
     partial: isPartial(graded.depth, log),
     sampled: graded.depth === "sampled" && !searches.every(isExploration),
     steps: shownRun?.steps ?? 0,
-    notes: [...collectNotes(status, log), ...caveats],
-    unproved: status === "passed" ? pickTestedSearch(log)?.result.unproved : undefined,
+    notes: [...collectNotes(status, log, unproved), ...caveats],
+    unproved,
     unchecked: unchecked.length > 0 ? unchecked : undefined,
     code,
     detail,
@@ -156,11 +157,18 @@ function pickTestedSearch({ searches, widening }: SearchLog): Search | undefined
   return widening.piledSleeps.size > 0 && lastStopped ? lastStopped : tested[0];
 }
 
+/** A requirement that has left something unchecked can't say that the code is fine. */
+function explainUnproved(unchecked: readonly Unchecked[], log: SearchLog): string | undefined {
+  const result = pickTestedSearch(log)?.result;
+  return unchecked.length > 0 ? result?.unprovedPlainly : result?.unproved;
+}
+
 /** The notes of all searches. The "tested, not proved" note appears only once, and only if the requirement passed. */
-function collectNotes(status: Status, log: SearchLog): string[] {
+function collectNotes(status: Status, log: SearchLog, unproved: string | undefined): string[] {
   const testedSearch = status === "passed" ? pickTestedSearch(log) : undefined;
   const shownSearches = log.searches.filter((search) => !search.result.tested || search === testedSearch);
-  return [...new Set(shownSearches.flatMap(({ result }) => result.notes))];
+  const notes = new Set(shownSearches.flatMap(({ result }) => result.notes));
+  return unproved === undefined ? [...notes] : [...notes, `tested, not proved: ${unproved}`];
 }
 
 /** The search whose run is shown: the failed one, or the last script of a requirement that passed. */

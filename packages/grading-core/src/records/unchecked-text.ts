@@ -9,6 +9,10 @@ export function describeUnchecked(gap: Unchecked): string {
       if (gap.seen === 0) return `no run got as far as ${gap.witness}.`;
       return `${gap.witness} occurred only ${formatCount(gap.seen)} of the ${formatCount(gap.needed)} times planned.`;
     case "limit-reached":
+      if (gap.survey === "judged-in-part")
+        return "the code has too many states to compare them all, so a bug beyond the first ones would go unnoticed.";
+      if (gap.survey === "not-judged")
+        return "the code has too many states to collect them all, so the check that compares them didn't run.";
       return "one check grew too large for the checker's own limits, so it ended early.";
     case "faults-skipped":
       return `the checker's budget ran out with at least ${formatCount(gap.skipped)} of its long faults untried.`;

@@ -260,11 +260,13 @@ export async function surveyTarget<S>(
 }
 
 /** No random run can stand in for a whole graph. So a survey that is too large passes, unless the code got nowhere. */
-function excuseBound<S>(testCase: TestCase, result: Survey<S>, { sometimes = [] }: SurveyTargetOptions<S>): Survey<S> {
+function excuseBound<S>(testCase: TestCase, result: Survey<S>, options: SurveyTargetOptions<S>): Survey<S> {
+  const { sometimes = [], judge } = options;
   const isGraded = testCase.options.points > 0 && testCase.graded.depth !== "glance";
   const hasReachedGoal = sometimes.length === 0 || result.unreached.length < sometimes.length;
   if (result.outcome !== "bounded" || !isGraded || !hasReachedGoal) return result;
 
-  const gaps: Pick<Simulation, "unreached" | "unchecked"> = { unreached: [], unchecked: [{ code: "limit-reached" }] };
+  const gap = { code: "limit-reached", survey: judge.acceptsPartialGraph ? "judged-in-part" : "not-judged" } as const;
+  const gaps: Pick<Simulation, "unreached" | "unchecked"> = { unreached: [], unchecked: [gap] };
   return { ...result, ...gaps, tested: true };
 }

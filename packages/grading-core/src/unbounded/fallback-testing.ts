@@ -96,16 +96,14 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
   }
 
   const { unreached = [], unchecked = [], missed } = goals ?? {};
-  const unproved = describePass(search) + describeUnchecked(unchecked);
-  const notes = [...result.notes, `tested, not proved: ${unproved}`];
   return {
     ...result,
     tested: true,
-    unproved,
+    unproved: describePass(search, { mayReassure: true }) + describeUnchecked(unchecked),
+    unprovedPlainly: describePass(search, { mayReassure: false }) + describeUnchecked(unchecked),
     unreached,
     ...(missed && { missed }),
     todos,
-    notes,
     coverage: summarize("tested"),
   };
 }
@@ -119,10 +117,14 @@ function describeUnchecked(goals: readonly string[]): string {
  * Code with a likely slip, or whose timers pile up, is never told that all is well. Nor is code with both a growing
  * value and a limit, since the runs can miss a limit.
  */
-function describePass({ growth, hasPiledUp, code: { limitChecks = [], slips = [] } }: UnfinishedSearch): string {
+function describePass(
+  { growth, hasPiledUp, code }: UnfinishedSearch,
+  { mayReassure }: { mayReassure: boolean },
+): string {
+  const { limitChecks = [], slips = [] } = code;
   const passed = "passed with full points";
   const isSuspicious = slips.length > 0 || hasPiledUp || growth?.isSuspicious;
-  const isFine = isSuspicious ? passed : `${passed}, and you don't need to change anything`;
+  const isFine = isSuspicious || !mayReassure ? passed : `${passed}, and you don't need to change anything`;
   if (!growth) return `${isFine}: the search was just too large to finish.`;
 
   if (growth.check) {
