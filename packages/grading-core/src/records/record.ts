@@ -94,9 +94,7 @@ export function recordOf(
   const { searches, failed } = log;
   const shownSearch = pickShownSearch(status, log);
   const shownRun = shownSearch && runOf(shownSearch);
-  const unchecked = status === "passed" ? collectUnchecked(searches) : [];
-  const caveats = status === "passed" ? listCaveats(unchecked, log) : [];
-  const unproved = status === "passed" ? explainUnproved(unchecked, log) : undefined;
+  const { unchecked, caveats, unproved } = findGaps(status, log);
 
   return {
     id: options.id,
@@ -133,6 +131,17 @@ export function recordOf(
   };
 }
 
+/** What a requirement that passed hasn't proved or checked. */
+function findGaps(status: Status, log: SearchLog) {
+  if (status !== "passed") return { unchecked: [], caveats: [], unproved: undefined };
+
+  const unchecked = collectUnchecked(log.searches);
+  const tested = pickTestedSearch(log)?.result;
+  // A requirement that has left something unchecked can't say that the code is fine.
+  const unproved = unchecked.length > 0 ? tested?.unprovedPlainly : tested?.unproved;
+  return { unchecked, caveats: listCaveats(unchecked, log), unproved };
+}
+
 function listCaveats(unchecked: readonly Unchecked[], { hasFrozenDelays }: SearchLog): string[] {
   const caveats = unchecked.map((gap) => `not checked: ${describeUnchecked(gap)}`);
   if (hasFrozenDelays) caveats.push("only one length was tried for each delay that is computed from ctx.now()");
@@ -155,12 +164,6 @@ function pickTestedSearch({ searches, widening }: SearchLog): Search | undefined
   const tested = searches.filter(({ result }) => result.tested);
   const lastStopped = tested.findLast(({ result }) => result.outcome === "bounded");
   return widening.piledSleeps.size > 0 && lastStopped ? lastStopped : tested[0];
-}
-
-/** A requirement that has left something unchecked can't say that the code is fine. */
-function explainUnproved(unchecked: readonly Unchecked[], log: SearchLog): string | undefined {
-  const result = pickTestedSearch(log)?.result;
-  return unchecked.length > 0 ? result?.unprovedPlainly : result?.unproved;
 }
 
 /** The notes of all searches. The "tested, not proved" note appears only once, and only if the requirement passed. */
