@@ -94,8 +94,7 @@ export function recordOf(
   const { searches, failed } = log;
   const shownSearch = pickShownSearch(status, log);
   const shownRun = shownSearch && runOf(shownSearch);
-  const unchecked = status === "passed" ? collectUnchecked(searches) : [];
-  const caveats = status === "passed" ? listCaveats(unchecked, log) : [];
+  const { unchecked, caveats, unproved } = findGaps(status, log);
 
   return {
     id: options.id,
@@ -120,8 +119,8 @@ export function recordOf(
     partial: isPartial(graded.depth, log),
     sampled: graded.depth === "sampled" && !searches.every(isExploration),
     steps: shownRun?.steps ?? 0,
-    notes: [...collectNotes(status, log), ...caveats],
-    unproved: status === "passed" ? pickTestedSearch(log)?.result.unproved : undefined,
+    notes: [...collectNotes(status, log, unproved), ...caveats],
+    unproved,
     unchecked: unchecked.length > 0 ? unchecked : undefined,
     code,
     detail,
@@ -130,6 +129,17 @@ export function recordOf(
     missedGoal: status === "failed" && !shownRun ? failed?.result.unreached[0] : undefined,
     run: shownRun && withPropertyId(shownRun.trace, shownSearch.conditions),
   };
+}
+
+/** What a requirement that passed hasn't proved or checked. */
+function findGaps(status: Status, log: SearchLog) {
+  if (status !== "passed") return { unchecked: [], caveats: [], unproved: undefined };
+
+  const unchecked = collectUnchecked(log.searches);
+  const tested = pickTestedSearch(log)?.result;
+  // A requirement that has left something unchecked can't say that the code is fine.
+  const unproved = unchecked.length > 0 ? tested?.unprovedPlainly : tested?.unproved;
+  return { unchecked, caveats: listCaveats(unchecked, log), unproved };
 }
 
 function listCaveats(unchecked: readonly Unchecked[], { hasFrozenDelays }: SearchLog): string[] {
@@ -157,10 +167,11 @@ function pickTestedSearch({ searches, widening }: SearchLog): Search | undefined
 }
 
 /** The notes of all searches. The "tested, not proved" note appears only once, and only if the requirement passed. */
-function collectNotes(status: Status, log: SearchLog): string[] {
+function collectNotes(status: Status, log: SearchLog, unproved: string | undefined): string[] {
   const testedSearch = status === "passed" ? pickTestedSearch(log) : undefined;
   const shownSearches = log.searches.filter((search) => !search.result.tested || search === testedSearch);
-  return [...new Set(shownSearches.flatMap(({ result }) => result.notes))];
+  const notes = new Set(shownSearches.flatMap(({ result }) => result.notes));
+  return unproved === undefined ? [...notes] : [...notes, `tested, not proved: ${unproved}`];
 }
 
 /** The search whose run is shown: the failed one, or the last script of a requirement that passed. */
