@@ -106,10 +106,11 @@ it.each([
 });
 
 describe("a timestamp in a log record", () => {
-  const countFrozen = (code: string) => {
+  const countFrozen = (code: string, given = "") => {
     const save = "save(record) { this.ctx.log.force(record); } onVote() { this.save({ at: this.ctx.now() }); }";
-    const body = `kept = new Map(); ${save} tell(value) { report(value); } onStart(key) { ${code} }`;
-    return limitsOf(body.replaceAll("LOG", "this.ctx.log.records"), "", "new Node();").recordedReads.length;
+    const readers = "tell(value) { report(value); } peek() { report(arguments[0].at); }";
+    const body = `kept = new Map(); ${save} ${readers} onStart(key) { ${code} }`;
+    return limitsOf(body.replaceAll("LOG", "this.ctx.log.records"), "", `new Node(); ${given}`).recordedReads.length;
   };
 
   it.each([
@@ -134,5 +135,14 @@ describe("a timestamp in a log record", () => {
     "this.kept.set(1, LOG[0]); report(this.kept.get(1));",
     "key.set(1, LOG[0]);",
     "return { get age() { return this.at; } };",
+    "const record = key ? LOG[0] : LOG[1]; report(record.at);",
+    "const record = LOG.at(-1) ?? key; report(record.at);",
+    "this.peek(LOG[0]);",
+    "this.kept.set = report; this.kept.set(1, LOG[0]);",
+    "Map.prototype.set = report; this.kept.set(1, LOG[0]);",
   ])("is true in: %s", (code) => expect(countFrozen(code)).toBe(0));
+
+  it("is true if the exercise's code names its field", () => {
+    expect([countFrozen("", "report(entry.type);"), countFrozen("", "report(entry.at);")]).toEqual([1, 0]);
+  });
 });

@@ -14,6 +14,7 @@ import {
   type Bundle,
   type BundleMap,
   chooseTickName,
+  clientName,
   instrument,
   isLocal,
   rejectDynamicCode,
@@ -48,8 +49,6 @@ export interface ClusterOrigin {
 
 /** The name under which the code finds `defineCluster`. */
 export const defineName = "__defineCluster";
-/** The name under which it finds `createClient`. */
-export const clientName = "__createClient";
 
 /**
  * The package's other functions. They do nothing in a bundle, where a module may declare properties next to its nodes.

@@ -1,6 +1,7 @@
 /** Loads a compiled cluster into this process. */
 import { compileFunction } from "node:vm";
 import {
+  clientName,
   createErrorLocator,
   findWriteSite,
   hookSuffix,
@@ -9,7 +10,7 @@ import {
 } from "@workbook/compiler/internal/passes";
 import { type Evaluation, type NodeFactory, Refusal, Sandbox, stepLimit } from "@workbook/harness";
 import { awaits, captureHooks, type Inspection } from "@workbook/harness/internal";
-import { type ClusterBundle, clientName, defineName } from "./compile-cluster.ts";
+import { type ClusterBundle, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";
 import { createOriginReader, createSlipCheck, type ReadOrigin } from "./engine-errors.ts";
 import { createLifecycleCheck } from "./lifecycle-names.ts";

@@ -9,6 +9,7 @@ import { compileFunction } from "node:vm";
 import {
   applyInsertions,
   type BundleMap,
+  clientName,
   createErrorLocator,
   type Insertion,
   identifierName,
@@ -24,7 +25,7 @@ import { type AnyNode, type CallExpression, type Node, type Program, parse } fro
 import { full, fullAncestor } from "acorn-walk";
 import { analyze, type Variable } from "eslint-scope";
 import { CannotCheckError } from "./cannot-check-error.ts";
-import { bundleCluster, type ClusterOrigin, clientName, defineName } from "./compile-cluster.ts";
+import { bundleCluster, type ClusterOrigin, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";
 import { createOriginReader, createSlipCheck, type ReadOrigin } from "./engine-errors.ts";
 import { type ModuleMock, mockName } from "./module-mocks.ts";

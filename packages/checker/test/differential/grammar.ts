@@ -192,6 +192,39 @@ const bookkeeping = [
   "await ctx.sleep($E ? 5 : 1); WAIT; ctx.log.force({ at: ctx.now() }); ctx.emit(isEarly(ctx.log.records.at(-1)));",
 ];
 
+/** Ways to make a copy of the object `$T` in which the function `$F` is the method `$M`. */
+const replacements = [
+  "({ ...$T, $M: $F })",
+  "Object.assign(Object.create($T), { $M: $F })",
+  "Object.create($T, { $M: { value: $F } })",
+  "Object.defineProperty($T, '$M', { value: $F })",
+  "((own) => { own.$M = $F; return own; })($T)",
+  "((own) => { for (const name of ['$M']) own[name] = $F; return own; })($T)",
+  "Object.fromEntries(Object.entries($T).map(([name, old]) => [name, name === '$M' ? $F : old]))",
+  "new Proxy($T, { get: (target, name) => (name === '$M' ? $F : target[name]) })",
+  "Object.assign(new (class { $M(value) { return ($F)(value); } })(), { now: ctx.now, log: ctx.log })",
+];
+
+const forceTime = "this.ctx.log.force({ at: this.ctx.now() });";
+const copyOfLog = "({ force: ctx.log.force })";
+const copyOfContext = "({ ...ctx })";
+
+/** What a wrapper replaces, and the call that gives it the time. Only the first two look at that time. */
+const wrappedCalls = [
+  [copyOfLog, "force", "(record) => ctx.emit([isEarly(record)])", forceTime],
+  [copyOfContext, "sleep", "(ms) => ctx.emit([isLate({ timeoutMs: ms - 4 })])", "this.ctx.sleep(this.ctx.now());"],
+  [copyOfLog, "force", "(record) => { ctx.emit(['forced']); ctx.log.force(record); }", forceTime],
+  [copyOfContext, "emit", "(value) => ctx.emit([value])", `${forceTime} this.ctx.emit(0);`],
+] as const;
+
+const wrappers = wrappedCalls.flatMap(([target, method, replacement, call]) =>
+  replacements.map((form) => {
+    const copy = form.replaceAll("$T", target).replaceAll("$M", method).replaceAll("$F", replacement);
+    const wrapper = target === copyOfLog ? `{ ...ctx, log: ${copy} }` : copy;
+    return `await ctx.sleep($E ? 5 : 1); WAIT; this.ctx = ${wrapper}; ${call} this.ctx = ctx; WAIT;`;
+  }),
+);
+
 const simpleStatements = [
   "ctx.emit([$E]);",
   "ctx.emit([$E]);",
@@ -325,7 +358,7 @@ const { statement } = fc.letrec<{ expression: string; statement: string }>((tie)
     fc.oneof({ depthIdentifier, maxDepth: 2, withCrossShrink: true }, ...groups.map((group) => expand(group, tie)));
   return {
     expression: choose("expression", leaves, leaves, operands, promises, carriers, carriers),
-    statement: choose("statement", simpleStatements, ["ctx.emit([$E]);"], bookkeeping, compoundStatements),
+    statement: choose("statement", simpleStatements, ["ctx.emit([$E]);"], bookkeeping, wrappers, compoundStatements),
   };
 });
 
@@ -365,7 +398,7 @@ export const programs = fc.noBias(fc.tuple(statement, requestHandlers).map((part
 /** Each production on its own, with a race in every hole, and with each place or object. */
 export function listSmallestPrograms(): [statement: string, program: Program][] {
   const emits = [...operands, ...promises, ...carriers].map((expression) => `ctx.emit([${expression}]);`);
-  const statements = [...emits, ...simpleStatements, ...bookkeeping, ...compoundStatements]
+  const statements = [...emits, ...simpleStatements, ...bookkeeping, ...wrappers, ...compoundStatements]
     .map((text) => text.replaceAll("$S", "ctx.emit([v]);").replaceAll("$E", "ASK"))
     .flatMap((text) => places.map((place) => text.replaceAll("$P", place)))
     .flatMap((text) => objects.map((object) => text.replaceAll("$O", object)));

@@ -6,11 +6,11 @@
 import { specialLimits } from "@workbook/harness/internal";
 import type { AnyNode, AssignmentExpression, MemberExpression, Node, ObjectExpression } from "acorn";
 import type { Variable } from "eslint-scope";
-import type { MemberDefinitions } from "./member-definitions.ts";
 import { NumberFlow } from "./number-flow.ts";
 import { isPlainRecord, type Place, type Places } from "./places.ts";
 import { contextMethodOf } from "./promise-calls.ts";
 import { fieldName, isPath, nameOf, type SyntaxIndex } from "./syntax-index.ts";
+import type { Wrappers } from "./wrappers.ts";
 
 /** What the code does with a place, and with everything inside it. */
 interface Usage {
@@ -37,15 +37,15 @@ export class Bookkeeping {
   readonly variables = new Map<Variable, number>();
   private readonly syntax: SyntaxIndex;
   private readonly places: Places;
-  private readonly definitions: MemberDefinitions;
+  private readonly wrappers: Wrappers;
   private readonly usages = new Map<string | Variable, Usage>();
   /** The field or variable that each stored expression goes into. */
   private readonly targets = new Map<Node, string | Variable>();
 
-  constructor(syntax: SyntaxIndex, places: Places, definitions: MemberDefinitions) {
+  constructor(syntax: SyntaxIndex, places: Places, wrappers: Wrappers) {
     this.syntax = syntax;
     this.places = places;
-    this.definitions = definitions;
+    this.wrappers = wrappers;
     for (const [key, place] of [...places.privateFields, ...places.findVariables()]) this.addCandidate(key, place);
     this.removeReadPlaces();
 
@@ -150,7 +150,7 @@ export class Bookkeeping {
 
     usage.reads.push(call);
     usage.stores.push(...call.arguments);
-    return safeMethods.get(kind)?.includes(name) ?? false;
+    return (safeMethods.get(kind)?.includes(name) ?? false) && !this.syntax.isPatched(kind, name);
   }
 
   /** The built-in class of the new object that an expression makes. */
@@ -189,7 +189,9 @@ export class Bookkeeping {
 
   private isClockRead(node: AnyNode): boolean {
     if (node.type !== "CallExpression" || contextMethodOf(node) !== "now") return false;
-    return node.arguments.length === 0 && this.definitions.findCallTargets(node.callee).length === 0;
+
+    const isReplaced = this.wrappers.listReplacements(node.callee).length > 0 || this.wrappers.mayBeHidden(node.callee);
+    return node.arguments.length === 0 && !isReplaced;
   }
 
   private isInConstructor(node: Node): boolean {

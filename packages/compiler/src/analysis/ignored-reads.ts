@@ -24,12 +24,11 @@ interface Analyses extends Omit<RecordFlowOptions, "isContext"> {
 }
 
 export function findIgnoredReads(method: "now" | "random", analyses: Analyses): IgnoredReads {
-  const { syntax, definitions, bookkeeping, isOwn } = analyses;
+  const { syntax, wrappers, bookkeeping, isOwn } = analyses;
   const flow = bookkeeping.flowFrom();
-  const isProvided = (callee: Node) => !definitions.findCallTargets(callee).some(isOwn);
   const isDelay = (use: Node, read: CallExpression) => {
     const call = flow.findCall(use);
-    if (!call || !isProvided(call.callee) || !isContext(receiverOf(call), read, syntax)) return false;
+    if (!call || !isContext(receiverOf(call), read, syntax) || !wrappers.isProvided(call.callee)) return false;
     if (fieldName(call.callee) === "sleep") return call.arguments[0] === use;
     if (fieldName(call.callee) === "setTimer") return call.arguments[1] === use;
 
@@ -39,8 +38,10 @@ export function findIgnoredReads(method: "now" | "random", analyses: Analyses): 
   const isRecorded = (use: Node, read: CallExpression) =>
     method === "now" && isUnreadField(use, { ...analyses, isContext: (node) => isContext(node, read, syntax) });
 
-  const members = syntax.listNodes("MemberExpression").filter((node) => fieldName(node) === method && isOwn(node));
-  const callees = members.filter((node) => syntax.isCallee(node) && isProvided(node));
+  const members = syntax
+    .listNodes("MemberExpression")
+    .filter((node) => fieldName(node) === method && isOwn(node) && !wrappers.isForwarded(node));
+  const callees = members.filter((node) => syntax.isCallee(node) && wrappers.isProvided(node));
   const calls = callees.map((callee) => syntax.requireParent(callee)).filter(isPlainCall);
   const unused = calls.filter((call) => flow.listUses(call).length === 0);
   const used = calls.filter((call) => !unused.includes(call));

@@ -9,6 +9,7 @@ import { findIgnoredReads } from "./ignored-reads.ts";
 import { MemberDefinitions } from "./member-definitions.ts";
 import { Places } from "./places.ts";
 import { isCaptured, type SyntaxIndex } from "./syntax-index.ts";
+import { Wrappers } from "./wrappers.ts";
 
 /** The saturation limits of fields, and the constants that may be limits of another kind. */
 export interface CodeLimits extends FieldLimits, CodeConstants {}
@@ -16,12 +17,13 @@ export interface CodeLimits extends FieldLimits, CodeConstants {}
 export function findLimits(program: Program, syntax: SyntaxIndex, isOwn: (node: Node) => boolean) {
   const definitions = new MemberDefinitions(program, syntax);
   const places = new Places(syntax, definitions, isOwn);
-  const bookkeeping = new Bookkeeping(syntax, places, definitions);
+  const wrappers = new Wrappers(syntax, definitions, places, isOwn);
+  const bookkeeping = new Bookkeeping(syntax, places, wrappers);
   const counters = new CounterSaturation(syntax, places, bookkeeping, isOwn);
   const variables = counters.findVariables();
   const ofNode = counters.findNodeFields();
 
-  const analyses = { syntax, definitions, places, bookkeeping, isOwn };
+  const analyses = { syntax, definitions, places, wrappers, bookkeeping, isOwn };
   const times = findIgnoredReads("now", analyses);
   const draws = findIgnoredReads("random", analyses);
 

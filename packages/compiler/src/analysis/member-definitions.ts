@@ -53,8 +53,12 @@ export class MemberDefinitions {
 
   /** The program's own functions that a callee such as `peer.join` may refer to. */
   findCallTargets(callee: Node): readonly AnyNode[] {
-    const values = this.values.get(fieldName(callee) ?? "") ?? [];
-    return values.filter(({ type }) => !nonFunctions.has(type));
+    return this.listValues(fieldName(callee) ?? "").filter(({ type }) => !nonFunctions.has(type));
+  }
+
+  /** Every value that the program gives a member of this name. */
+  listValues(name: string): readonly AnyNode[] {
+    return this.values.get(name) ?? [];
   }
 
   /** True if an expression's value is certainly a built-in collection or a string. */
@@ -74,7 +78,17 @@ export class MemberDefinitions {
     if (node.type !== "MethodDefinition" && node.type !== "PropertyDefinition" && node.type !== "Property") return;
     if (this.syntax.parentOf(node)?.type === "ObjectPattern" || this.isBundlersDescriptor(node)) return;
 
-    if (node.value) this.define(nameOf(node), node.value);
+    if (node.value) this.define(nameOf(node), this.findExported(node) ?? node.value);
+  }
+
+  /** For `import * as log`, the bundler lists a module's exports as `force: () => force`. Returns the export itself. */
+  private findExported(member: Node & { readonly value?: AnyNode | null }): Node | undefined {
+    const call = this.syntax.parentOf(this.syntax.requireParent(member));
+    const isExport = call?.type === "CallExpression" && keyName(call.callee) === "__export";
+    if (!isExport || member.value?.type !== "ArrowFunctionExpression") return undefined;
+
+    const { body } = member.value;
+    return this.syntax.findDeclaredFunction(body) ?? body;
   }
 
   /**

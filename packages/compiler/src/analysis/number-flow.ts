@@ -133,7 +133,8 @@ export class NumberFlow {
 
   private isCallOn(global: string, node: AnyNode | undefined): node is CallExpression {
     const callee = node?.type === "CallExpression" ? node.callee : undefined;
-    return callee?.type === "MemberExpression" && this.syntax.globalName(callee.object) === global;
+    if (callee?.type !== "MemberExpression" || this.syntax.globalName(callee.object) !== global) return false;
+    return !this.syntax.isPatched(global, fieldName(callee));
   }
 }
 

@@ -3,11 +3,12 @@
  * through variables, arguments, collections and the log, to show that the code only reads its other fields. Any form
  * that isn't listed here, such as sending the record, counts as reading the timestamp.
  */
-import type { AnyNode, CallExpression, MemberExpression, Node } from "acorn";
+import type { AnyNode, CallExpression, MemberExpression, MethodDefinition, Node, Property } from "acorn";
 import type { MemberDefinitions } from "./member-definitions.ts";
 import { NumberFlow } from "./number-flow.ts";
 import type { Places } from "./places.ts";
-import { fieldName, isFunction, listMentions, nameOf, type SyntaxIndex } from "./syntax-index.ts";
+import { contains, fieldName, isFunction, listMentions, nameOf, type SyntaxIndex } from "./syntax-index.ts";
+import { unbind, type Wrappers } from "./wrappers.ts";
 
 const logMethods = new Set(["write", "force", "compact"]);
 const storingMethods = new Set(["push", "set"]);
@@ -16,11 +17,13 @@ const visitingMethods = new Set(["find", "findLast", "filter", "some", "every", 
 /** Those that return records, or a collection of them. */
 const returningMethods = new Set(["find", "findLast", "filter", "at", "slice", "get", "set", "values"]);
 const otherMethods = new Set(["push", "has", "delete"]);
+const collectionMethods = new Set([...visitingMethods, ...returningMethods, ...otherMethods]);
 
 export interface RecordFlowOptions {
   readonly syntax: SyntaxIndex;
   readonly definitions: MemberDefinitions;
   readonly places: Places;
+  readonly wrappers: Wrappers;
   isOwn(node: Node): boolean;
   isContext(node: Node): boolean;
 }
@@ -41,6 +44,8 @@ class RecordFlow {
   private readonly options: RecordFlowOptions;
   private readonly syntax: SyntaxIndex;
   private readonly visited = new Set<Node>();
+  /** The replacements of a log's methods that the record has reached. */
+  private readonly wrapperMethods: Node[] = [];
 
   constructor(field: string, options: RecordFlowOptions) {
     this.field = field;
@@ -97,9 +102,13 @@ class RecordFlow {
     if (name === undefined) return this.syntax.foldConstant(member.property) !== undefined && this.hidesField(member);
 
     const call = this.syntax.requireParent(member);
+    const isAssigned = call.type === "AssignmentExpression" && call.left === member;
+    const replacesMethod = isAssigned && collectionMethods.has(name);
+    if (replacesMethod) return false;
     if (call.type !== "CallExpression" || call.callee !== member)
       return name !== this.field || new NumberFlow(this.syntax).listUses(member).length === 0;
 
+    if (this.syntax.isPatched("Array", name) || this.syntax.isPatched("Map", name)) return false;
     if (returningMethods.has(name) && !this.hidesField(call)) return false;
     if (!visitingMethods.has(name)) return returningMethods.has(name) || otherMethods.has(name);
 
@@ -110,26 +119,47 @@ class RecordFlow {
   private checkArgument({ callee, arguments: args }: CallExpression, argument: Node): boolean {
     if (callee.type !== "MemberExpression" || args.some(({ type }) => type === "SpreadElement")) return false;
 
+    const { definitions, places, wrappers } = this.options;
     const { object } = callee;
     const name = fieldName(callee) ?? "";
-    if (object.type === "ThisExpression") return this.checkParameter(callee, (args as Node[]).indexOf(argument));
-    if (storingMethods.has(name)) return this.options.places.findCollection(object)?.every(this.hidesField) ?? false;
+    const index = (args as Node[]).indexOf(argument);
+    if (object.type === "ThisExpression") {
+      const methods = definitions.findCallTargets(callee);
+      return methods.length > 0 && !wrappers.mayBeHidden(callee) && this.checkParameter(methods, index);
+    }
+    if (storingMethods.has(name)) return places.findCollection(object)?.every(this.hidesField) ?? false;
 
-    const isLog = object.type === "MemberExpression" && fieldName(object) === "log";
-    return isLog && this.options.isContext(object.object) && logMethods.has(name) && this.checkLog();
+    const context = findLogContext(callee);
+    const replacements = context && this.listLogReplacements(callee);
+    if (!replacements) return false;
+
+    // A wrapper has a name of its own for the context that it wraps.
+    const isContext = this.options.isContext(context) || this.wrapperMethods.some((method) => contains(method, callee));
+    this.wrapperMethods.push(...replacements);
+    return isContext && this.checkParameter(replacements, index) && this.checkLog();
   }
 
-  private checkParameter(callee: Node, index: number): boolean {
-    const methods = this.options.definitions.findCallTargets(callee);
-    const hidesField = (method: AnyNode) => {
+  /** Looks through `write: ctx.log.force`. Returns `undefined` if there may be a replacement that can't be listed. */
+  private listLogReplacements(callee: AnyNode): AnyNode[] | undefined {
+    const { wrappers } = this.options;
+    // Iterating a Set also visits what is added meanwhile.
+    const values = new Set([callee]);
+    for (const value of values) {
+      if (!findLogContext(value)) continue;
+      if (wrappers.mayBeHidden(value)) return undefined;
+      for (const replacement of wrappers.listLogReplacements(value))
+        values.add(this.syntax.findDeclaredFunction(replacement) ?? replacement);
+    }
+    return [...values].filter((value) => !findLogContext(value));
+  }
+
+  private checkParameter(methods: readonly AnyNode[], index: number): boolean {
+    return methods.every((method) => {
       if (!isFunction(method) || method.params.some(({ type }) => type === "RestElement")) return false;
 
-      const definition = this.syntax.requireParent(method);
-      const isGetter = "kind" in definition && definition.kind === "get";
       const usesArguments = this.syntax.scopeOf(method).set.get("arguments")?.references.length;
-      return !isGetter && !usesArguments && this.checkBinding(method.params[index]);
-    };
-    return methods.length > 0 && methods.every(hidesField);
+      return !this.findGetter(method) && !usesArguments && this.checkBinding(method.params[index]);
+    });
   }
 
   /** Follows every read of a log. The exercise's code is trusted, unless it names the field. */
@@ -140,8 +170,53 @@ class RecordFlow {
 
       const name = nameOf(node.type === "Property" ? node : { key: node.property, computed: node.computed });
       if (!this.options.isOwn(node)) return name !== this.field;
-      if (name === "log") return fieldName(this.syntax.requireParent(node)) !== undefined;
-      return name !== "records" || (node.type === "Property" ? this.checkBinding(node.value) : this.hidesField(node));
+      if (name === "log") return fieldName(this.syntax.requireParent(node)) !== undefined || this.staysInLog(node);
+      if (name !== "records") return true;
+      return node.type === "Property" ? this.checkBinding(node.value) : this.staysInLog(node) || this.hidesField(node);
     });
   }
+
+  /**
+   * True if a wrapper passes on a log or its records under the same name, where `checkLog` finds their readers:
+   * `log: ctx.log`, `log: { ...ctx.log }`, or `log: { get records() { return ctx.log.records; } }`.
+   */
+  private staysInLog(node: AnyNode): boolean {
+    if (node.type !== "MemberExpression") return false;
+
+    const name = fieldName(node);
+    const parent = this.syntax.requireParent(node);
+    const isAssigned = parent.type === "AssignmentExpression" && parent.operator === "=" && parent.left === node;
+    if (isAssigned) return name === "log" && this.syntax.requireParent(parent).type === "ExpressionStatement";
+    if (parent.type === "SpreadElement") return name === "log" && this.isNamedLog(this.syntax.requireParent(parent));
+    if (parent.type === "CallExpression") return name === "log" && findLogContext(unbind(parent)) !== undefined;
+    if (name === "log") return this.isNamedLog(node);
+
+    const getter = parent.type === "ReturnStatement" ? this.findGetter(this.syntax.functionOf(node)) : undefined;
+    return getter !== undefined && nameOf(getter) === name && this.isNamedLog(this.syntax.requireParent(getter));
+  }
+
+  /** True for the value of `log` in a copy of a context, as in `{ ...ctx, log: value }`. */
+  private isNamedLog(value: Node): boolean {
+    const property = this.syntax.requireParent(value);
+    if (property.type !== "Property" || nameOf(property) !== "log") return false;
+
+    // A message or a snapshot can have a field `log` too, but no clock.
+    const literal = this.syntax.requireParent(property);
+    const hasClock = (part: AnyNode) =>
+      part.type === "SpreadElement" || (part.type === "Property" && nameOf(part) === "now");
+    return literal.type === "ObjectExpression" && literal.properties.some(hasClock);
+  }
+
+  private findGetter(method: Node | undefined): MethodDefinition | Property | undefined {
+    const definition = method && this.syntax.requireParent(method);
+    return definition && "kind" in definition && definition.kind === "get" ? definition : undefined;
+  }
+}
+
+/** The `ctx` of `ctx.log.force`, or of another method that writes to a log. */
+function findLogContext(method: AnyNode): Node | undefined {
+  if (method.type !== "MemberExpression" || !logMethods.has(fieldName(method) ?? "")) return undefined;
+
+  const log = method.object;
+  return log.type === "MemberExpression" && fieldName(log) === "log" ? log.object : undefined;
 }

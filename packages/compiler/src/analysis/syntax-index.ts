@@ -23,6 +23,7 @@ export class SyntaxIndex {
   private readonly parents = new Map<Node, AnyNode>();
   private readonly bindings = new Map<Node, Variable>();
   private readonly declarations = new Map<Node, Variable>();
+  private patches: readonly (readonly (string | undefined)[])[] | undefined;
 
   constructor(program: Program, { scopes }: ScopeManager) {
     this.linkParents(program);
@@ -46,6 +47,12 @@ export class SyntaxIndex {
   /** The name of the global that an expression refers to, unless the program shadows it. */
   globalName(node: AnyNode): string | undefined {
     return node.type === "Identifier" && !this.variableOf(node) ? node.name : undefined;
+  }
+
+  /** True if the code may replace a method of a global or of its prototype, as in `console.log = trace`. */
+  isPatched(global: string, method: string | undefined): boolean {
+    this.patches ??= this.listPatches();
+    return this.patches.some(([owner, name]) => owner === global && (!name || !method || name === method));
   }
 
   parentOf(node: Node): AnyNode | undefined {
@@ -121,6 +128,14 @@ export class SyntaxIndex {
     return writes[0]?.writeExpr === (init as unknown) ? init : undefined;
   }
 
+  /** The function declaration that a name refers to, if it is never reassigned. */
+  findDeclaredFunction(name: Node): AnyNode | undefined {
+    const variable = this.variableOf(name);
+    const [definition, other] = variable?.defs ?? [];
+    const isReassigned = other !== undefined || variable?.references.some((reference) => reference.isWrite());
+    return definition?.type === "FunctionName" && !isReassigned ? (definition.node as AnyNode) : undefined;
+  }
+
   /** Folds an expression to a numeric constant, if it is one. */
   foldConstant(expression: Node): number | undefined {
     const node = expression as AnyNode;
@@ -139,6 +154,22 @@ export class SyntaxIndex {
     return left === undefined || right === undefined ? undefined : arithmetic[node.operator]?.(left, right);
   }
 
+  /** The paths from a global that the code writes to, such as `["Array", "push"]`. A computed name is `undefined`. */
+  private listPatches(): (string | undefined)[][] {
+    const toPath = (node: AnyNode): (string | undefined)[] =>
+      node.type === "MemberExpression" ? [...toPath(node.object), fieldName(node)] : [this.globalName(node)];
+
+    const paths = this.listNodes("AssignmentExpression", "CallExpression").map((node) => {
+      if (node.type === "AssignmentExpression") return toPath(node.left);
+
+      const [target] = node.arguments;
+      return target && objectWriters.has(fieldName(node.callee) ?? "") ? toPath(target) : [];
+    });
+    return paths
+      .filter(([global]) => global !== undefined)
+      .map((path) => path.filter((name) => name !== "globalThis" && name !== "prototype"));
+  }
+
   private linkParents(node: Node): void {
     for (const part of Object.values(node)) {
       for (const child of Array.isArray(part) ? part : [part]) {
@@ -151,6 +182,9 @@ export class SyntaxIndex {
     }
   }
 }
+
+/** The methods of `Object` and `Reflect` that write to their first argument. */
+const objectWriters = new Set(["assign", "defineProperty", "defineProperties", "set"]);
 
 /** The operators that are folded. */
 export const arithmetic: Readonly<Record<string, (left: number, right: number) => number>> = {
