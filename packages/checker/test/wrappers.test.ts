@@ -38,7 +38,7 @@ class Writer {
 class AuditedWriter extends Writer {
   constructor(ctx: Context) {
     const force = (record: Stamp) => ctx.emit(record.at > 200);
-    super({ ...ctx, log: { ...ctx.log, force } } as Context);
+    super({ ...ctx, log: { force } } as unknown as Context);
   }
 }
 
