@@ -358,7 +358,13 @@ const { statement } = fc.letrec<{ expression: string; statement: string }>((tie)
     fc.oneof({ depthIdentifier, maxDepth: 2, withCrossShrink: true }, ...groups.map((group) => expand(group, tie)));
   return {
     expression: choose("expression", leaves, leaves, operands, promises, carriers, carriers),
-    statement: choose("statement", simpleStatements, ["ctx.emit([$E]);"], bookkeeping, wrappers, compoundStatements),
+    statement: choose(
+      "statement",
+      simpleStatements,
+      ["ctx.emit([$E]);"],
+      [...bookkeeping, ...wrappers],
+      compoundStatements,
+    ),
   };
 });
 

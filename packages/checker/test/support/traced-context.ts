@@ -1,3 +1,4 @@
+/** A wrapper around `ctx` that lives in a file of its own. */
 import type { Context } from "@workbook/checker";
 
 /** Wraps each method of a log that it's asked to, and shows the records to a listener. */
