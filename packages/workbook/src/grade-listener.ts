@@ -24,9 +24,9 @@ export interface GradeListener {
   retry(lastFailure: RequirementRecord, outcome: "fails" | "passes" | "departs"): void;
   /**
    * Receives the failure to show while other requirements are still running. In a watch, a later one may take its
-   * place.
+   * place. A preview comes from a single requirement, so it says nothing about the steps before that one's.
    */
-  failure(feedback: Feedback): void;
+  failure(feedback: Feedback, options?: { readonly isPreview: boolean }): void;
   /** Receives what in the code makes its grade slow, at most once per exercise and target. */
   slow(slowness: Slowness): void;
   end(grade: FinishedGrade): void | Promise<void>;

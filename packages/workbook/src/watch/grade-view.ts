@@ -32,6 +32,8 @@ export class GradeView implements GradeListener {
   private readonly records: RequirementRecord[] = [];
   /** True if the exercise is the only one, or the one that the learner has just edited. */
   private readonly isExerciseFixed: boolean;
+  /** True if the feedback is on one requirement, which was graded ahead of the earlier steps. */
+  private isPreview = false;
   private retryText = "";
   private slowText = "";
   private typeErrors: readonly string[] = [];
@@ -62,7 +64,7 @@ export class GradeView implements GradeListener {
     this.onChange();
   }
 
-  failure(feedback: Feedback): void {
+  failure(feedback: Feedback, { isPreview } = { isPreview: false }): void {
     if (!feedback.failure) return;
 
     const { exercise } = feedback.failure.record;
@@ -70,6 +72,7 @@ export class GradeView implements GradeListener {
     if (exercise !== this.exercise && !isFirstOfSeveral) return;
 
     this.exercise = exercise;
+    this.isPreview = isPreview;
     this.show(feedback);
   }
 
@@ -85,6 +88,7 @@ export class GradeView implements GradeListener {
     const shown = this.isExerciseFixed ? own : (firstToDo("fix") ?? firstToDo("write") ?? grades.at(-1));
 
     this.finished = grade;
+    this.isPreview = false;
     this.exercise = shown?.exercise ?? this.exercise;
     this.show(shown?.feedback);
     if (shown?.feedback.failure && isOwnWork(shown.target)) void this.checkTypes();
@@ -112,6 +116,8 @@ export class GradeView implements GradeListener {
   /** The number of steps before the learner's own: `Infinity` once all pass, and `undefined` until that's known. */
   get passedSteps(): number | undefined {
     if (this.isSolved) return Infinity;
+    if (this.isPreview) return undefined;
+
     const position = this.feedback?.position;
     return position && Math.min(position.number, ...position.brokenSteps) - 1;
   }

@@ -54,12 +54,12 @@ export class WatchPreview {
         if (retry.outcome !== "fails" || this.hasShownFailure) return;
         // Don't call `noteFailure`: the next save should replay the original failing run, and not this replay of it.
         this.hasShownFailure = true;
-        listener.failure(readFeedback([retry.failure], target));
+        listener.failure(readFeedback([retry.failure], target), { isPreview: true });
       },
       onFailure: (failure) => {
         if (failedToLoad(failure) || this.hasShownFailure) return;
         this.noteFailure(failure);
-        listener.failure(readFeedback([failure], target));
+        listener.failure(readFeedback([failure], target), { isPreview: true });
       },
     };
   }

@@ -1,0 +1,38 @@
+/**
+ * What a watch concludes from the failure that it shows ahead of a grade.
+ *
+ * @module-tag course
+ */
+import type { GradeSettings, RequirementRecord } from "@workbook/grading";
+import { expect, it } from "vitest";
+import { root } from "../src/installation.ts";
+import { GradeView } from "../src/watch/grade-view.ts";
+import { WatchPreview } from "../src/watch/preview.ts";
+
+const exercise = "01-two-phase-commit";
+const target = { kind: "submission", dir: "no-such-folder" } as const;
+const settings = { root, targets: { [exercise]: [{ target }] } } as unknown as GradeSettings;
+const failureOfStep4 = {
+  id: "AC5",
+  title: "every node decides",
+  exercise,
+  status: "failed",
+  visibility: "public",
+  hint: "",
+  searches: [{}],
+} as unknown as RequirementRecord;
+
+type Plan = NonNullable<ReturnType<WatchPreview["plan"]>>;
+
+it.each<[string, (plan: Plan) => void]>([
+  ["replayed", (plan) => plan.onRetry({ outcome: "fails", failure: failureOfStep4 })],
+  ["graded first", (plan) => plan.onFailure(failureOfStep4)],
+])("a later step's failure that is %s doesn't count the steps before it as passed", (_, fail) => {
+  const preview = new WatchPreview();
+  const view = new GradeView(settings, {}, exercise, () => {});
+  preview.noteFailure(failureOfStep4);
+
+  fail(preview.plan(settings, view) as Plan);
+  expect(view.feedback?.failure?.record.id).toBe("AC5");
+  expect(view.passedSteps).toBeUndefined();
+});
