@@ -18,6 +18,7 @@ import {
   type SagaClaim,
   type SagaEffect,
   type SagaStatus,
+  type Sagas,
   sagaCompletes,
   sagaGoesBack,
   sagaGuarantee,
@@ -70,7 +71,7 @@ export function guaranteeOf(pattern: Pattern) {
   return {
     guarantee: sagaGuarantee(sagas),
     /** In every run, the saga ends up completed or fully compensated. */
-    ends: sagasEnd(eventually, sagas, steps),
+    ends: endsWithoutLeftovers(pattern, sagas, sagasEnd(eventually, sagas, steps)),
     /** Some run ends as the pattern demands: completed if no service is full, and compensated otherwise. */
     end: endOf(pattern.services.indexOf(pattern.full)),
     /** The saga reports "completed" or "compensated" only when that's true, and never takes it back. */
@@ -78,6 +79,33 @@ export function guaranteeOf(pattern: Pattern) {
     /** The saga books only while its status is "running", and cancels only while it's "compensating". */
     announced: announcedEffects(claims),
   };
+}
+
+/** The shared goal's message describes a saga that hangs. This one has another for a `runSaga` that has returned. */
+function endsWithoutLeftovers({ services }: Pattern, sagas: Monitor<Sagas>, goal: Goal): Goal {
+  const monitor: Monitor<{ readonly progress: Sagas; readonly status?: string }> = {
+    name: "sagas and outcome",
+    watches: sagas.watches,
+    initial: (nodes) => ({ progress: sagas.initial(nodes) }),
+    observe(state, event) {
+      const outcome = findObservation(event, "ended");
+      if (outcome) return { ...state, status: String(outcome["status"]) };
+      return { ...state, progress: sagas.observe(state.progress, event) };
+    },
+  };
+
+  return eventually(
+    goal.name,
+    monitor,
+    ({ progress }) => goal.reached(progress),
+    ({ progress, status }) => {
+      const [saga] = Object.values(progress);
+      if (!saga || status === undefined) return goal.diagnose?.(progress);
+
+      const leftover = `the ${services[saga.standing - 1]} stays booked without the ${services[saga.standing]}`;
+      return { code: "saga-stalled", sentence: `runSaga has returned "${status}", but ${leftover}`, nodes: [] };
+    },
+  );
 }
 
 /** `shown` once the saga says that it is compensating, and `hasty` if it has asked for a cancellation before that. */

@@ -15,6 +15,7 @@ import {
   followEffects,
   type HadEffects,
   type Movement,
+  neverNegative,
   noFields,
   type PersistentRecord,
   withField,
@@ -116,27 +117,30 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
 /** A service stores an effect before it replies `done`, and keeps the effect when it replaces its log. */
 export const effectsAreKept: Always = always("effects are kept", stored, ({ lost }) => lost);
 
+const nameStock = (item: string) => `the stock of ${item}`;
+const nameAccount = (account: string) => `the account of ${account}`;
+
 /** Items in stock, reserved items, and shipped items. */
 export function stockOf({ catalogue }: Shop) {
-  const initial = Object.entries(catalogue).map(([item, { stock }]) => [`the stock of ${item}`, stock] as const);
+  const initial = Object.entries(catalogue).map(([item, { stock }]) => [nameStock(item), stock] as const);
   const stock = followAmounts("stock", Object.fromEntries(initial), (event) => effectsOf(event).flatMap(stockMoved));
   return withNewEffects(stock);
 
   function stockMoved(command: Command): Movement[] {
     const reservation = `the reservation for order ${command.order}`;
-    if (command.type === "reserve") return transfer(`the stock of ${command.item}`, reservation, 1);
-    if (command.type === "release") return transfer(reservation, `the stock of ${command.item}`, 1);
+    if (command.type === "reserve") return transfer(nameStock(command.item), reservation, 1);
+    if (command.type === "release") return transfer(reservation, nameStock(command.item), 1);
     return command.type === "ship" ? transfer(reservation, `the parcel of order ${command.order}`, 1) : [];
   }
 }
 
 /** Cents in each account, and cents paid for each order. */
 export function moneyOf({ accounts }: Shop) {
-  const initial = Object.entries(accounts).map(([account, cents]) => [`the account of ${account}`, cents] as const);
+  const initial = Object.entries(accounts).map(([account, cents]) => [nameAccount(account), cents] as const);
   const money = followAmounts("money", Object.fromEntries(initial), (event) =>
     effectsOf(event).flatMap((command) => {
       if (command.type !== "charge" && command.type !== "refund") return [];
-      const account = `the account of ${command.account}`;
+      const account = nameAccount(command.account);
       const paid = `the payment for order ${command.order}`;
       return command.type === "charge"
         ? transfer(account, paid, command.cents)
@@ -151,4 +155,32 @@ function transfer(from: string, to: string, amount: number): Movement[] {
     { place: from, amount: -amount },
     { place: to, amount },
   ];
+}
+
+/** No account, stock level, payment or reservation is ever negative. */
+export function nothingIsOverdrawn(shop: Shop): Always[] {
+  const stockLevels = Object.keys(shop.catalogue).map(nameStock);
+  const accounts = Object.keys(shop.accounts).map(nameAccount);
+  return [
+    explainOverdraft(stockOf(shop), stockLevels, (place) => `${place} is released or shipped, but it holds no item`),
+    explainOverdraft(
+      moneyOf(shop),
+      accounts,
+      (place, cents) => `${place} is refunded by ${cents} cents more than was charged`,
+    ),
+  ];
+}
+
+/** `neverNegative`, with another message for an order's payment or reservation, which isn't among the shop's places. */
+function explainOverdraft(
+  ledger: ReturnType<typeof moneyOf>,
+  shopPlaces: readonly string[],
+  describe: (place: string, excess: number) => string,
+): Always {
+  const { name, diagnose } = neverNegative(ledger);
+  return always(name, ledger, (state) => {
+    const { below } = state;
+    if (!below || shopPlaces.includes(below.place)) return diagnose?.(state);
+    return { code: "negative-amount", sentence: describe(below.place, -below.amount), subjects: [] };
+  });
 }

@@ -2,13 +2,13 @@
 
 import type { RequirementTools } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
-import { exactlyOnce, neverNegative } from "@workbook/properties";
+import { exactlyOnce } from "@workbook/properties";
 import { expect } from "vitest";
 import { checkout } from "#given/cluster.ts";
 import type { Reason } from "#given/messages.ts";
 import { type Shop, smallShop } from "#given/shop.ts";
 import { asOrdered, reasonsAreGiven } from "./as-ordered.ts";
-import { effects, effectsAreKept, moneyOf, stockOf } from "./ledgers.ts";
+import { effects, effectsAreKept, nothingIsOverdrawn } from "./ledgers.ts";
 import {
   allAreTold,
   allOrNothing,
@@ -22,7 +22,7 @@ import { answersStand, refusalsAreEarned } from "./refusals.ts";
 
 /** The properties that hold in every run. */
 export function invariants(shop: Shop) {
-  const ledgerInvariants = [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), exactlyOnce(effects)];
+  const ledgerInvariants = [...nothingIsOverdrawn(shop), exactlyOnce(effects)];
   return [...ledgerInvariants, nothingShipsUnpaid, oneTruth, trueWords];
 }
 

@@ -7,13 +7,13 @@
  */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
-import { exactlyOnce, neverNegative } from "@workbook/properties";
+import { exactlyOnce } from "@workbook/properties";
 import { expect } from "vitest";
 import { checkout, refusedBefore } from "#given/cluster.ts";
 import type { Reason } from "#given/messages.ts";
 import { smallShop } from "#given/shop.ts";
 import { busyDayProfile } from "./faults.ts";
-import { effects, moneyOf, stockOf } from "./ledgers.ts";
+import { effects, nothingIsOverdrawn } from "./ledgers.ts";
 import { allOrNothing, anOrderEnds, nothingShipsUnpaid, oneTruth, ordersEnd, trueWords } from "./orders.ts";
 import { checkCheckout, invariants, kinds } from "./properties.ts";
 import { answersStand, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
@@ -33,8 +33,7 @@ async function checkOutcomes(
     faults: none,
     always: [
       exactlyOnce(effects),
-      neverNegative(stockOf(shop)),
-      neverNegative(moneyOf(shop)),
+      ...nothingIsOverdrawn(shop),
       nothingShipsUnpaid,
       oneTruth, // A final status never changes.
       trueWords, // A completed order has shipped, and a canceled one never ships.
@@ -115,7 +114,7 @@ async function checkBookkeeping({ explore }: RequirementTools): Promise<void> {
     const result = await explore(checkout({ orders, books }), {
       network: "multiset",
       faults: { ...none, crashes: { [service]: 1 }, restarts: { [service]: 1 } },
-      always: [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), refusalsAreEarned(shop)],
+      always: [...nothingIsOverdrawn(shop), refusalsAreEarned(shop)],
       sometimes: [anOrderEnds("completed")],
     });
     expect(result).toHold();

@@ -104,6 +104,6 @@ test.each([
     const records = graded.result!.records.map((failed) => ({ ...failed, hint: "once", searches, visibility }));
 
     const comment = commentOn({ ...graded, lesson, result: { ...graded.result!, records } });
-    expect(comment.includes("**Rule 1.** Ship once.\n\n**Hint:** What does the shop remember?")).toBe(isShown);
+    expect(comment.includes("**Rule 1.** Ship once.\n\n**General hint:** What does the shop remember?")).toBe(isShown);
   },
 );

@@ -111,6 +111,12 @@ it("a fitted run keeps the line with the effect, and counts the lines that it le
   expect(lines.at(-1)).toContain(`and ${21 - shownCount} more`);
 });
 
+it("a fitted run keeps the line with the effect, however many conditions follow it", async () => {
+  const conditions = Array.from({ length: 20 }, (_, index) => `if (this.x === ${index}) return;`);
+  const { run } = await play(handler(pong, ...conditions));
+  expect(new CompactRun(run).draw(100, 12).lines.join("\n")).toContain(pong);
+});
+
 it("a crash ends the path at the first effect that didn't happen", async () => {
   const crash = { afterEffects: 1, survivors: 0 };
   const { run } = await play(handler(pong, "this.ctx.log.force(1);", "this.x = 1;"), [{ ...ping, crash }]);

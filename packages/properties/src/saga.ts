@@ -86,7 +86,7 @@ function checkEffect(
     return step > done
       ? {
           code: "action-out-of-order",
-          sentence: `${action(step)} took effect before ${action(done)}: steps run in order`,
+          sentence: `${action(step)} took effect, but ${action(done)} had not: steps run in order`,
         }
       : undefined;
   }
@@ -105,7 +105,7 @@ function checkEffect(
   if (step < last)
     return {
       code: "compensation-out-of-order",
-      sentence: `${compensation(step)} took effect before ${compensation(last)}: compensations run in reverse order`,
+      sentence: `${compensation(step)} took effect, but ${compensation(last)} had not: compensations run in reverse order`,
     };
   return undefined;
 }

@@ -54,7 +54,7 @@ describe("the saga guarantee", () => {
   });
 
   it("forbids steps that are out of order, repeated, or taken after compensation has begun", () => {
-    expect(judge("charge")).toMatch(/^charge took effect before reserve/);
+    expect(judge("charge")).toMatch(/^charge took effect, but reserve had not/);
     expect(judge("reserve", "reserve")).toBe("reserve took effect twice");
     expect(judge("reserve", "charge", "refund", "charge")).toBe("charge took effect again, after refund");
     expect(judge("reserve", "charge", "refund", "ship")).toBe(
@@ -64,7 +64,7 @@ describe("the saga guarantee", () => {
   });
 
   it("forbids compensations that are out of order, repeated, or for a step that never happened", () => {
-    expect(judge("reserve", "charge", "release")).toMatch(/^release took effect before refund/);
+    expect(judge("reserve", "charge", "release")).toMatch(/^release took effect, but refund had not/);
     expect(judge("reserve", "charge", "refund", "refund")).toBe("refund took effect twice");
     expect(judge("reserve", "refund")).toBe("refund took effect, but charge had not: there was nothing to undo");
   });

@@ -48,7 +48,7 @@ export class CodeFrames {
     return lines;
   }
 
-  /** If the lines don't fit the height, those without a note go first. */
+  /** If the lines don't fit the height, those without a note go first, and those with an effect last. */
   draw(row: number, width: number, paint?: Painter, height = Infinity): string[] {
     const { steps = [], number } = this.rows[row] ?? {};
     const name = number === undefined ? "At the start" : `In event ${number}`;
@@ -90,7 +90,8 @@ export class CodeFrames {
 
 function weigh(line: NotedLine, path: readonly NotedLine[]): number {
   if (isOnlyHeader(line)) return 0;
-  if (line === path.at(-1)) return 3;
+  if (line === path.at(-1)) return 4;
+  if (line.hasEffect && line.note !== "") return 3;
   return line.note === "" ? 1 : 2;
 }
 

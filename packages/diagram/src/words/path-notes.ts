@@ -15,6 +15,8 @@ export interface NotedLine {
   readonly isReturn: boolean;
   /** Such as `false` or `true; sends ack to p1`. It may be empty. */
   readonly note: string;
+  /** True if the line sends, logs, decides or has another effect. */
+  readonly hasEffect: boolean;
   /** True if the node crashed at this line. */
   readonly isCut: boolean;
 }
@@ -50,7 +52,8 @@ export function describePath(trace: Trace, steps: readonly number[]): NotedLine[
 
       const note = [...notes].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
       const ran = pathLine.ran && (!isCut || effects !== undefined);
-      lines.set(location, { file, line, text, ran, startsFunction, isReturn, note, isCut });
+      const hasEffect = (effects?.length ?? 0) > 0 || lines.get(location)?.hasEffect === true;
+      lines.set(location, { file, line, text, ran, startsFunction, isReturn, note, hasEffect, isCut });
     }
   }
   return [...lines.values()];
