@@ -29,7 +29,7 @@ it.each<[string, (plan: Plan) => void]>([
   ["graded first", (plan) => plan.onFailure(failureOfStep4)],
 ])("a later step's failure that is %s doesn't count the steps before it as passed", (_, fail) => {
   const preview = new WatchPreview();
-  const view = new GradeView(settings, {}, exercise, () => {});
+  const view = new GradeView(settings, { executor: "in-process" }, exercise, () => {});
   preview.noteFailure(failureOfStep4);
 
   fail(preview.plan(settings, view) as Plan);
