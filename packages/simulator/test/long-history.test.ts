@@ -73,6 +73,7 @@ const openWork: NonNullable<SimulateOptions["openWork"]> = {
 };
 
 const holdOpen = (design: Design) => simulateHere(createShop(design), { openWork, always: [remembers] });
+const blamesCompaction = { compaction: "while-open", compactedBy: "server" };
 const isHold = ({ type }: Entry) => type === "hold";
 const hold: Entry = { type: "hold", id: openId };
 
@@ -99,7 +100,7 @@ describe("work that stays open during a long history", () => {
   ])("is found to be lost by %s, in a run that has no later one", async (_, dropsHold, compactions) => {
     const { violation } = await holdOpen(compacting(dropsHold));
 
-    expect(violation?.trace.violation?.data).toEqual({ compactedBy: "server" });
+    expect(violation?.trace.violation?.data).toEqual(blamesCompaction);
     const effects = violation?.trace.steps.flatMap((step) => step.effects) ?? [];
     expect(effects.filter(({ kind }) => kind === "compact")).toHaveLength(compactions);
   });
@@ -119,7 +120,7 @@ describe("work that stays open during a long history", () => {
       if (records.length > 20) log.compact(records.filter((record) => !isHold(record)));
       return records;
     };
-    expect((await holdOpen({ recover })).violation?.trace.violation?.data).toEqual({ compactedBy: "server" });
+    expect((await holdOpen({ recover })).violation?.trace.violation?.data).toEqual(blamesCompaction);
   });
 
   it("is found to be lost by a recovery that reads only the end of the log, and no compaction is blamed", async () => {

@@ -55,7 +55,7 @@ export class OpenWorkRun extends SimulatedRun {
     const { violation } = checker;
     if (violation && compactor !== undefined && this.injector.counts.crashes > 0) {
       const cause = `${compactor} had compacted its log while ${work.name} was open, and then restarted`;
-      const data = { ...violation.data, compactedBy: compactor };
+      const data = { ...violation.data, compaction: "while-open", compactedBy: compactor };
       checker.violation = { ...violation, sentence: `${violation.sentence}; ${cause}`, data };
     }
     return ending;
