@@ -9,7 +9,7 @@
 import type { RequirementRecord } from "@workbook/grading-core";
 import { rules as codeErrors, type Trace, type TraceViolation } from "@workbook/harness";
 import { classifyMiss, type PropertyFailure } from "@workbook/harness/internal";
-import { findCitedPhrase } from "./compat/cited-phrases.ts";
+import { findCitedPhrase, toReleasedWording } from "./compat/cited-phrases.ts";
 import { findMatch, matchesGlob, occursIn } from "./event-patterns.ts";
 import { findGuarantee } from "./guarantees.ts";
 import { listEvents, type RunEvent } from "./run-events.ts";
@@ -203,7 +203,9 @@ function repeatLoop(run: Trace): Trace {
 }
 
 function matchesViolation(row: CitationRow, { property, sentence, code, data }: PropertyFailure): boolean {
-  const says = (phrase: string | undefined) => phrase !== undefined && matchesGlob(`*${phrase}*`, sentence);
+  const wordings = [sentence, toReleasedWording(sentence)];
+  const says = (phrase: string | undefined) =>
+    phrase !== undefined && wordings.some((wording) => matchesGlob(`*${phrase}*`, wording));
   const hasProperty = row.properties.some((pattern) => matchesGlob(pattern, property));
   if (!hasProperty || !says(row.says ?? "")) return false;
   if (row.codes && code === undefined) return says(findCitedPhrase(row.codes));

@@ -122,3 +122,9 @@ it("the current step is the first one with a visible requirement that doesn't pa
   expect(findCurrentStep(steps, [secret, { id: "early", status: "passed" }, late])).toBe(steps[1]);
   expect(findCurrentStep(steps, [secret])).toBeUndefined();
 });
+
+it("a row that quotes a saga's message as version 0.6.0 worded it still matches", () => {
+  const citations = [{ rules: [7], properties: ["*"], says: "release took effect before refund" }];
+  const sentence = "release took effect, but refund had not: compensations run in reverse order";
+  expect(citeRun({ sentence, outline: { steps, citations } }).rules).toEqual([7]);
+});

@@ -39,3 +39,8 @@ const citedPhrases: readonly (readonly [codes: readonly string[], phrase: string
 export function findCitedPhrase(codes: readonly string[]): string | undefined {
   return citedPhrases.find(([citedCodes]) => citedCodes.join() === codes.join())?.[1];
 }
+
+/** A message as released versions worded it, which an instructor's row may quote in `says`. */
+export function toReleasedWording(sentence: string): string {
+  return sentence.replace(/ took effect, but (.+) had not:/, " took effect before $1:");
+}
