@@ -119,16 +119,37 @@ export function removeTask(folder: ClassFolder, task: string): string {
   return id;
 }
 
-/** Removes all extensions of a student. */
-export function removeExtensions(folder: ClassFolder, students: readonly Student[], student: string): void {
+/** An extension as the instructor wrote it. */
+interface WrittenExtension {
+  /** The task's id. */
+  readonly task: string;
+  /** The student's id, address or name. */
+  readonly name: string;
+  readonly due: string;
+}
+
+/** Lists all extensions, including those for removed tasks. */
+export function listExtensions(folder: ClassFolder): WrittenExtension[] {
+  const text = existsSync(folder.settings) ? readText(folder.settings, () => {}) : "{}";
+  const tasks: WrittenTasks = getNodeValue(writtenJson(folder.settings, text).root).tasks ?? {};
+
+  return [...Object.entries(tasks), ...Object.entries(readHistory(folder).removedTasks)].flatMap(([key, settings]) => {
+    const task = findClassTask(folder, key) ?? key;
+    return Object.entries(settings?.extensions ?? {}).map(([name, due]) => ({ task, name, due: String(due) }));
+  });
+}
+
+export function listExtensionsOf(folder: ClassFolder, students: readonly Student[], id: string): WrittenExtension[] {
+  const people = new People(students);
+  return listExtensions(folder).filter(({ name }) => isNameOf(people, name, id));
+}
+
+export function removeExtensions(folder: ClassFolder, extensions: readonly WrittenExtension[]): void {
   updateHistory(folder, ({ removedTasks }) => {
-    for (const task of Object.values(removedTasks))
-      for (const name of listExtensionKeys(task, students, student)) delete task.extensions?.[name];
+    for (const { task, name } of extensions) delete removedTasks[task]?.extensions?.[name];
   });
   editSettings(folder, (tasks) =>
-    Object.entries(tasks).flatMap(([key, task]) =>
-      listExtensionKeys(task, students, student).map((name): Edit => [["tasks", key, "extensions", name], ""]),
-    ),
+    extensions.map(({ task, name }) => [["tasks", findTaskKey(folder, tasks, task) ?? task, "extensions", name], ""]),
   );
 }
 
@@ -170,7 +191,8 @@ function findTaskKey(folder: ClassFolder, tasks: WrittenTasks, id: string): stri
 /** Finds the name under which the file has a student's extension, or else the student's id. */
 function findExtensionKey(folder: ClassFolder, task: WrittenTasks[string] | undefined, student: string): string {
   const id = requireStudent(folder, student);
-  return listExtensionKeys(task, withAliases(folder, listedIn(folder.roster)), id)[0] ?? id;
+  const people = new People(withAliases(folder, listedIn(folder.roster)));
+  return Object.keys(task?.extensions ?? {}).find((name) => isNameOf(people, name, id)) ?? id;
 }
 
 /** Finds the id of an enrolled student, also by an earlier name or address. */
@@ -186,9 +208,8 @@ export function requireStudent(folder: ClassFolder, name: string): string {
   return id;
 }
 
-function listExtensionKeys(task: WrittenTasks[string] | undefined, students: readonly Student[], id: string): string[] {
-  const people = new People(students);
-  return Object.keys(task?.extensions ?? {}).filter((name) => isSameId(name, id) || people.named(name).includes(id));
+function isNameOf(people: People, name: string, id: string): boolean {
+  return isSameId(name, id) || people.named(name).includes(id);
 }
 
 /**

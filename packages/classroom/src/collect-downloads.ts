@@ -31,9 +31,11 @@ import {
   updateHistory,
   writeData,
 } from "@workbook/intake/internal";
+import type { StoredDownload } from "./download-log.ts";
 import { recordDeadlines } from "./download-times.ts";
 import type { Unused } from "./downloads.ts";
 import { findNamedTask } from "./exports/worksheet.ts";
+import { readTombstones } from "./forgotten.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { readSubmissions } from "./submission-times.ts";
 
@@ -74,8 +76,6 @@ function matchPattern(path: string): string[] {
     .flatMap((folder) => namesAt(folder).flatMap((name) => (pattern.test(name) ? join(folder, name) : [])))
     .filter((file) => existsSync(file));
 }
-
-type StoredDownload = ReturnType<typeof listArrivals>[number];
 
 /** The names of the uploads in earlier downloads, by task. */
 type PastUploads = ReadonlyMap<string, readonly string[]>;
@@ -173,10 +173,16 @@ async function collectInOrder(folder: ClassFolder, onStudent: (id: string) => vo
   const { assigned, unused } = await assignDownloads(folder, settings, relinkCollection(folder));
   if (assigned.length === 0) return unused;
 
+  const tombstones = readTombstones(folder);
   const collections: { key: string; covers: Coverage; strangers: Collection["strangers"] }[] = [];
   for (const download of assigned) {
     const { submissions, strangers } = await collectDelivery(folder, download, onStudent);
-    collections.push({ key: download.key, covers: findCoverage(download, submissions), strangers });
+    // `forget` can't delete the student's work from a linked folder.
+    const since = tombstones.filter(
+      ({ at, downloads }) => downloads.includes(download.key) && download.at <= Date.parse(at),
+    );
+    const others = strangers.filter(({ source }) => !since.some(({ isMentionedIn }) => isMentionedIn(source)));
+    collections.push({ key: download.key, covers: findCoverage(download, submissions), strangers: others });
   }
   updateHistory(folder, ({ downloads }) => {
     for (const { key, covers } of collections) downloads[key]!.covers = covers;

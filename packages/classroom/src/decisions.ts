@@ -5,6 +5,7 @@
 import { userInfo } from "node:os";
 import { type ClassFolder, grouped } from "@workbook/intake/internal";
 import * as z from "zod";
+import { findTombstones } from "./forgotten.ts";
 import { appendToLog, readLog, timeAfter } from "./log-file.ts";
 import type { Reason } from "./reasons.ts";
 
@@ -36,7 +37,8 @@ export function logDecision(folder: ClassFolder, decision: Omit<Decision, "at" |
   const log = readDecisions(folder).filter(
     ({ student, task }) => student === decision.student && task === decision.task,
   );
-  const entry = { at: timeAfter(log), by: userInfo().username, seen: log.filter(isDecision).length, ...decision };
+  const at = timeAfter([...log, ...findTombstones(folder, decision.student)]);
+  const entry = { at, by: userInfo().username, seen: log.filter(isDecision).length, ...decision };
   appendToLog(folder.decisions, decisionSchema.parse(entry));
 }
 

@@ -193,7 +193,7 @@ function findNewerList(folder: ClassFolder, tables: readonly Download[]): Downlo
 }
 
 /** Replaces the roster with a newer list that has different students, and reports who joined and who left. */
-function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[] {
+export function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[] {
   const list = findNewerList(folder, tables);
   if (!list) return [];
 

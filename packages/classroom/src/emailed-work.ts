@@ -27,6 +27,7 @@ import {
 import { ZipFile } from "yazl";
 import { storedHome } from "./collect-downloads.ts";
 import { type Decision, logDecision } from "./decisions.ts";
+import type { StoredDownload } from "./download-log.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { sha256 } from "./grade/results.ts";
 import { abbreviateTask, copyDownload, findArrival } from "./store-download.ts";
@@ -89,9 +90,11 @@ export function withdrawEmailedWork(folder: ClassFolder, student: string, task?:
   return basename(email.path);
 }
 
-type StoredEmail = ReturnType<typeof listArrivals>[number];
+export function toMissing({ student, task }: CollectedSubmission): CollectedSubmission {
+  return { student, task, status: "missing", source: "", hash: "", files: [], leftOut: [], problems: [] };
+}
 
-function withdraw(folder: ClassFolder, email: StoredEmail): void {
+function withdraw(folder: ClassFolder, email: StoredDownload): void {
   const collection = readData(folder.collected, collectionSchema);
   const isFromEmail = createSourceTest(email.path);
   const revert = (one: CollectedSubmission): CollectedSubmission => {
@@ -100,16 +103,7 @@ function withdraw(folder: ClassFolder, email: StoredEmail): void {
     if (reverted) return reverted;
 
     rmSync(folder.submission(one.student, one.task), { recursive: true, force: true });
-    return {
-      student: one.student,
-      task: one.task,
-      status: "missing",
-      source: "",
-      hash: "",
-      files: [],
-      leftOut: [],
-      problems: [],
-    };
+    return toMissing(one);
   };
 
   const { submissions, inactive } = collection;
@@ -138,7 +132,7 @@ export function planEmailRedo(folder: ClassFolder, decision: Decision, isConcurr
       downloads[email.key] = { at, hash: email.hash, student, task: email.student ? email.task : abbreviateTask(task) };
     });
   };
-  return isConcurrent || email.student !== student ? [passAgain] : [];
+  return isConcurrent || email.student !== student || email.isWithdrawn ? [passAgain] : [];
 }
 
 /** Logs a decision for each of a student's tasks that the emailed work is an attempt at. */

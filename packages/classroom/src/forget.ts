@@ -5,6 +5,7 @@ import { join } from "node:path";
 import {
   type ClassFolder,
   type CollectedSubmission,
+  type Collection,
   classFolder,
   collectionSchema,
   createSourceTest,
@@ -15,6 +16,7 @@ import {
   knownStudents,
   listArrivals,
   listedIn,
+  listRows,
   namesAt,
   People,
   readData,
@@ -24,14 +26,17 @@ import {
   updateHistory,
   writeData,
 } from "@workbook/intake/internal";
-import { removeExtensions } from "./change-settings.ts";
+import { listExtensionsOf, removeExtensions } from "./change-settings.ts";
 import { readDecisions } from "./decisions.ts";
+import { emptyDownload, type StoredDownload } from "./download-log.ts";
 import { listExported, writeExports } from "./exports/tables.ts";
+import { addTombstone } from "./forgotten.ts";
 import { gradebookSchema, readOverrides } from "./grade/gradebook.ts";
 import { graderHash } from "./grade/grader-hash.ts";
 import { listAttempts } from "./grade/make-gradebook.ts";
 import { resultKey } from "./grade/results.ts";
 import { readClass } from "./graded-class.ts";
+import { rewriteLog, timeAfter } from "./log-file.ts";
 import { type Note, readNotes, removeNotes } from "./notes.ts";
 import { readPublished, updatePublished } from "./published.ts";
 
@@ -55,40 +60,89 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   const isOther = (one: { readonly student: string }) => one.student !== student;
 
   const gradebook = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema) : undefined;
-  const collection = existsSync(folder.collected) ? readData(folder.collected, collectionSchema) : undefined;
+  const collection = readCollection(folder);
   const grades = gradebook?.grades.filter(isOther) ?? [];
   const submissions = collection?.submissions.filter(isOther) ?? [];
   const inactive = collection?.inactive?.filter(isOther);
-  const attempts = [...(collection?.submissions ?? []), ...(collection?.inactive ?? [])].flatMap(listAttempts);
-
-  // Keep the results behind other students' published grades, and those that their next grading would reuse.
-  const reusedKeys = listReusedKeys(root, [...submissions, ...(inactive ?? [])], readNotes(folder).filter(isOther));
-  const neededFiles = new Set([...grades.map(({ key }) => key), ...reusedKeys].map((key) => `${key}.json`));
-  const results = namesAt(folder.results).filter((name) => !neededFiles.has(name));
+  const collected = listSubmissions(collection);
+  const extensions = listExtensionsOf(folder, everyone, student);
   const editedCopies = namesAt(folder.edited).filter((name) => name === student || name.endsWith(".csv"));
 
   return [
-    plan(folder.settings, "extensions", () => removeExtensions(folder, everyone, student)),
+    planTombstone(folder, student, everyone),
+    plan(folder.settings, "extensions", () => removeExtensions(folder, extensions)),
     { what: `${folder.history}: other names, and emailed work`, carryOut: () => removeFromHistory(folder, student) },
     plan(folder.published, "earlier grades", () => removeFromPublished(folder, student)),
     plan(folder.gradebook, "grades", (file) => writeData(file, { ...gradebook, grades })),
     plan(folder.collected, "what was collected", (file) => writeData(file, { ...collection, submissions, inactive })),
     planLog(folder.overrides, "manual grades", readOverrides(folder.overrides).filter(isOther)),
     planLog(folder.decisions, "decisions", readDecisions(folder).filter(isOther)),
-    plan(folder.notes, "comments and notes", () => removeNotes(folder, student)),
+    plan(folder.notes, "comments and notes", () => removeNotes(folder, (id) => id === student)),
     ...listArrivals(folder)
       .filter(({ path }) => existsSync(path))
       .map((one) =>
-        one.kind === "works" ? planWorks(folder, one, student, attempts) : planTable(one, student, everyone),
+        one.kind === "works" ? planWorks(folder, one, student, collected) : planTable(one, student, everyone),
       ),
     planRows(folder.roster, "the roster's row", student, (_, contents) => rewriteRoster(folder, contents)),
     plan(join(folder.submissions, student), "submissions"),
     plan(join(folder.attempts, student), "earlier attempts"),
     ...editedCopies.map((name) => plan(join(folder.edited, name), "a copy of what you had edited")),
-    ...results.map((name) => plan(join(folder.results, name), "a result that belongs to no other student")),
-    plan(folder.report, "the report for the whole class"),
-    plan(folder.exports, "the exports for the whole class", () => replaceExports(folder)),
+    planUnusedResults(root, folder, student),
+    planDerivedFiles(folder),
   ].flat();
+}
+
+/** It comes first, so that the next command finishes an interrupted deletion. */
+function planTombstone(folder: ClassFolder, student: string, everyone: readonly KnownStudent[]): Forgetting {
+  const downloads = listArrivals(folder);
+  const people = new People(everyone);
+  const tables = [folder.roster, ...downloads.flatMap(({ kind, path }) => (kind === "works" ? [] : path))];
+  const rows = [...everyone, ...tables.flatMap(listRows)];
+  const own = rows.filter((row) => (people.idOf(row) ?? row.id) === student);
+
+  const logs = [...readDecisions(folder), ...readOverrides(folder.overrides)];
+  const forgotten = {
+    at: timeAfter(logs.filter((entry) => entry.student === student)),
+    student,
+    rows: [{ id: student, name: "" }, ...own],
+    classmates: everyone.filter(({ id }) => id !== student),
+    extensions: listExtensionsOf(folder, everyone, student).map(({ due }) => due),
+    downloads: downloads.map(({ key }) => key),
+  };
+  const what = `${folder.forgotten}: gets hashes of the student's name and ids, so that no Git merge restores the data`;
+  return { what, carryOut: () => addTombstone(folder, forgotten) };
+}
+
+/**
+ * Keeps only the results behind published grades, and those that the next grading would reuse.
+ * @param student one whose grades don't count
+ */
+export function planUnusedResults(root: string, folder: ClassFolder, student?: string): Forgetting[] {
+  const isOther = (one: { readonly student: string }) => one.student !== student;
+  const grades = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema).grades : [];
+  const submissions = listSubmissions(readCollection(folder)).filter(isOther);
+
+  const reusedKeys = listReusedKeys(root, submissions, readNotes(folder).filter(isOther));
+  const needed = new Set([...grades.filter(isOther).map(({ key }) => key), ...reusedKeys].map((key) => `${key}.json`));
+  return namesAt(folder.results)
+    .filter((name) => !needed.has(name))
+    .flatMap((name) => plan(join(folder.results, name), "a result that belongs to no other student"));
+}
+
+export function planDerivedFiles(folder: ClassFolder) {
+  return [
+    ...plan(folder.report, "the report for the whole class"),
+    ...plan(folder.exports, "the exports for the whole class", () => replaceExports(folder)),
+  ];
+}
+
+export function readCollection({ collected }: ClassFolder): Collection | undefined {
+  return existsSync(collected) ? readData(collected, collectionSchema) : undefined;
+}
+
+/** Includes the work of students and tasks that the class no longer has. */
+export function listSubmissions(collection: Collection | undefined): CollectedSubmission[] {
+  return [collection?.submissions ?? [], collection?.inactive ?? []].flat();
 }
 
 /**
@@ -101,12 +155,12 @@ function replaceExports({ dir, exports, gradebook, roster }: ClassFolder): void 
   if (existsSync(gradebook) && listedIn(roster).length > 0) writeExports(readClass(dir), formats);
 }
 
-function plan(path: string, what: string, change = (file: string) => rmSync(file, { recursive: true })): Forgetting[] {
-  return existsSync(path) ? [{ what: `${path}: ${what}`, carryOut: () => change(path) }] : [];
+function plan(path: string, what: string, change = (file: string) => rmSync(file, { recursive: true })) {
+  return existsSync(path) ? [{ path, what: `${path}: ${what}`, carryOut: () => change(path) }] : [];
 }
 
-function planLog(file: string, what: string, remaining: readonly object[]): Forgetting[] {
-  return plan(file, what, () => saveFile(file, remaining.map((entry) => `${JSON.stringify(entry)}\n`).join("")));
+function planLog(file: string, what: string, remaining: readonly { readonly at: string }[]): Forgetting[] {
+  return plan(file, what, () => rewriteLog(file, remaining));
 }
 
 function removeFromHistory(folder: ClassFolder, student: string): void {
@@ -126,13 +180,11 @@ function removeFromPublished(folder: ClassFolder, student: string): void {
 }
 
 /** Rewrites the roster but keeps its file date, which decides whether its groups override those of another list. */
-function rewriteRoster(folder: ClassFolder, contents: string | Buffer): void {
+export function rewriteRoster(folder: ClassFolder, contents: string | Buffer): void {
   const date = new Date(findEditTime(folder, folder.roster));
   saveFile(folder.roster, contents);
   utimesSync(folder.roster, date, date);
 }
-
-type StoredDownload = ReturnType<typeof listArrivals>[number];
 
 /**
  * Plans to remove a student's rows. It finds them right away, because the ids that a table's rows get depend on files
@@ -169,17 +221,19 @@ function planWorks(
   folder: ClassFolder,
   download: StoredDownload,
   student: string,
-  attempts: readonly CollectedSubmission[],
+  submissions: readonly CollectedSubmission[],
 ): Forgetting[] {
   const { key, path, at, hash, covers, student: sender } = download;
   if (sender !== undefined) return sender === student ? plan(path, "emailed work") : [];
   if (lstatSync(path).isSymbolicLink())
     return plan(realpathSync(path), "your own folder, which stays as it is; delete the student's work there", () => {});
 
-  const owners = attempts.filter(createSourceTest(path));
+  const owners = submissions.flatMap(listAttempts).filter(createSourceTest(path));
   const isFromPlatform = !covers?.students && owners.some(({ source }) => findUpload(source));
   const isOwn = owners.length > 0 && owners.every((one) => one.student === student) && !isFromPlatform;
-  if (!isOwn) return plan(path, "the contents of a download for the whole class", () => saveFile(path, ""));
+  const others = submissions.filter((one) => one.student !== student);
+  const empty = () => emptyDownload(folder, download, others);
+  if (!isOwn) return plan(path, "the contents of a download for the whole class", empty);
 
   return plan(path, "a download with only this student's work", () => {
     rmSync(path);

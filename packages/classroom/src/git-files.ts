@@ -8,6 +8,7 @@ const rules = [
   [".gitignore", ["/.local/", "/report/", "/exports/", "/grading.lock"]],
   [".gitattributes", ["overrides.jsonl merge=union"]],
   [".gitattributes", ["decisions.jsonl merge=union"]],
+  [".gitattributes", ["forgotten.jsonl merge=union", "downloads.jsonl merge=union", "comments.jsonl merge=union"]],
 ] as const;
 
 /** Adds the rules once, after any of the instructor's own. */

@@ -29,9 +29,16 @@ export function readLog<Entry extends Timed>(file: string, schema: z.ZodType<Ent
 }
 
 /** Rewrites the whole file atomically, because a torn last line would make it unreadable. */
-export function appendToLog(file: string, entry: Timed): void {
-  saveFile(file, `${readIfPresent(file).replace(/([^\n])$/, "$1\n")}${JSON.stringify(entry)}\n`);
+export function appendToLog(file: string, ...entries: readonly Timed[]): void {
+  saveFile(file, `${readIfPresent(file).replace(/([^\n])$/, "$1\n")}${formatLog(entries)}`);
 }
+
+/** Replaces all entries. That's only for deleting a student's data, because a merge can undo it. */
+export function rewriteLog(file: string, entries: readonly Timed[]): void {
+  saveFile(file, formatLog(entries));
+}
+
+const formatLog = (entries: readonly Timed[]) => entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
 
 /** The time for an entry that replaces these: now, unless a colleague's clock is ahead of ours. */
 export function timeAfter(entries: readonly Timed[]): string {

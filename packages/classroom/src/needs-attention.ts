@@ -27,6 +27,7 @@ import { DateTime } from "luxon";
 import { hasBecomeStricter } from "./compat/unrecorded-editions.ts";
 import { recoverGrades } from "./compat/unrecorded-grades.ts";
 import { listConcurrentDecisions } from "./decisions.ts";
+import { listLostWork } from "./download-log.ts";
 import { excusedMark } from "./exports/excused.ts";
 import type { FilledCell, FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { describeLoadFailure } from "./exports/results-files.ts";
@@ -41,6 +42,7 @@ import { type PublishedGrade, readPublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { countedAttempt, readCountedFiles } from "./report/attempts.ts";
 import { createCopyDetector } from "./report/copies.ts";
+import { listOrphanedDecisions, listUnappliedExtensions } from "./unapplied-decisions.ts";
 
 /** Something that the instructor has to check, with the reason and the next step. Unmatched work has no student. */
 export interface Look {
@@ -91,7 +93,7 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
   });
 
   const open = [
-    ...listConcurrentDecisions(classFolder(data.dir)).filter(({ student, task }) => data.gradeOf(student, task)),
+    ...checkMerges(data),
     ...data.gradebook.grades.flatMap((grade) =>
       checkExcuse(grade, data, cellsOf(grade.student, grade.task), recordOf(grade.student, grade.task)),
     ),
@@ -99,6 +101,15 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
   ].filter(({ student, task, reason }) => !isAccepted(data.noteFor(student, task), reason));
   const classPath = formatClassPath(data);
   return [...open, ...listUnmatched(data)].map((issue) => ({ ...issue, ...describeReason(issue.reason, classPath) }));
+}
+
+function checkMerges(data: ClassData): { student: string; task: string; reason: Reason }[] {
+  const folder = classFolder(data.dir);
+  const lostWork = listLostWork(folder, data.collection.submissions).map(({ hash, ...grade }) => {
+    return { ...grade, reason: { code: "work-lost", hash } as const };
+  });
+  const issues = [...listConcurrentDecisions(folder), ...listUnappliedExtensions(data), ...lostWork];
+  return issues.filter(({ student, task }) => data.gradeOf(student, task));
 }
 
 /** No upload overwrites an excuse, so an excused student's points don't reach the platform. */
@@ -135,11 +146,15 @@ export function groupByGrade(items: readonly Look[]): Look[][] {
   return [...grouped(items, (one) => (one.student === undefined ? one : `${one.student} ${one.task}`)).values()];
 }
 
-function listUnmatched({ collection, dir }: ClassData): { reason: Reason }[] {
-  const accepted = readAcceptedUnmatched(classFolder(dir));
-  return collection.strangers
-    .map((one) => stripDownloadPaths({ code: "unmatched", source: one.source, problem: reasonOf(one) }))
-    .flatMap((reason) => (accepted.includes(reason.source) ? [] : { reason }));
+/** Lists the work and the decisions that belong to no grade. */
+function listUnmatched(data: ClassData): { reason: Reason }[] {
+  const accepted = readAcceptedUnmatched(classFolder(data.dir));
+  const work = data.collection.strangers.map((one) =>
+    stripDownloadPaths({ code: "unmatched", source: one.source, problem: reasonOf(one) }),
+  );
+  return [...work, ...listOrphanedDecisions(data)].flatMap((reason) =>
+    accepted.includes(reason.source) ? [] : { reason },
+  );
 }
 
 /** @param group everyone who submitted the same file */

@@ -89,9 +89,15 @@ export function isAccepted(note: Note | undefined, reason: Reason): boolean {
   return acceptedReasons.some((one) => isSameReason(one, reason)) || wasAcceptedAsSentence(reason, accepted);
 }
 
-export function removeNotes(folder: ClassFolder, student: string): void {
+export function removeNotes(folder: ClassFolder, isRemoved: (student: string) => boolean): void {
   const file = readNotesFile(folder);
-  writeData(folder.notes, { ...file, notes: file.notes.filter((note) => note.student !== student) });
+  writeData(folder.notes, { ...file, notes: file.notes.filter(({ student }) => !isRemoved(student)) });
+}
+
+export function removeAcceptedUnmatched(folder: ClassFolder, isRemoved: (source: string) => boolean): void {
+  const file = readNotesFile(folder);
+  const acceptedUnmatched = file.acceptedUnmatched?.filter((source) => !isRemoved(source));
+  if (file.acceptedUnmatched?.some(isRemoved)) writeData(folder.notes, { ...file, acceptedUnmatched });
 }
 
 /** Merges fields into the notes. A field that is `undefined` is removed. */

@@ -100,6 +100,20 @@ const texts = {
     `decisions from different copies met in a Git merge: ${decisions.map(describeDecision).join(", then ")}`,
     "the later one of each kind counts, and manual points outrank the rest; if that's wrong, decide again",
   ],
+  /** `value` is the last extension in the log, and `current` the one in `class.json`. Either can be empty. */
+  "extension-differs": ({ current, ...decision }: Omit<Decided, "kind"> & { current: string }) => [
+    `${describeDecision({ ...decision, kind: "due" })} doesn't count, because class.json has ${current ? `the extension ${current}` : "no extension"} after a Git merge or an edit`,
+    "to let it count, pass that --due again with --student",
+  ],
+  /** `source` is the id of a task or a student. */
+  "decisions-orphaned": ({ source, file }: { source: string; file: string }) => [
+    `the decisions on ${source} don't count, because it's missing from ${file} after a Git merge or an edit`,
+    `to let them count, add ${source} to ${file} again`,
+  ],
+  "work-lost": (_: { hash: string }) => [
+    "a Git merge dropped a submission from collected.json, and forget has emptied the download that had it",
+    "download the submissions again, and pass them to the command",
+  ],
   /** `at` is the time of a manual grade, so that accepting one doesn't hide the next. */
   "excused-with-points": ({ points, mark, at }: { points: number; mark: string; at?: string }) => [
     `is excused on the platform (${mark}), so the upload leaves out the ${plural(points, "point")} ${at ? "given manually" : "that the submission earns"}`,

@@ -1,6 +1,7 @@
 /** Redo recovery: repeats the logged decisions that a Git merge has dropped from a class's other files. */
 import { type ClassFolder, listedIn, readClassSettings } from "@workbook/intake/internal";
 import { setExtension } from "./change-settings.ts";
+import { planCommentRedo } from "./cluster-comments.ts";
 import { type Decision, type History, logDecision, readHistories } from "./decisions.ts";
 import { planEmailRedo } from "./emailed-work.ts";
 import { createLookup } from "./grade/make-gradebook.ts";
@@ -9,7 +10,7 @@ import { findManualTime, type Note, readNotes, updateNotes, withManualTime } fro
 /** Lists the writes to make, which are none except after a merge. Points need none, because they have their own log. */
 export function planRedo(folder: ClassFolder): (() => void)[] {
   const noteFor = createLookup(readNotes(folder));
-  return readHistories(folder).flatMap((history) => {
+  const decisionWrites = readHistories(folder).flatMap((history) => {
     const { student, task, decisions, unmerged } = history;
     const subjectOf = ({ kind, hash, download }: Decision) => download ?? `${kind} ${hash}`;
     const latest = decisions.filter((one) => one === decisions.findLast((last) => subjectOf(last) === subjectOf(one)));
@@ -19,8 +20,8 @@ export function planRedo(folder: ClassFolder): (() => void)[] {
       .filter(({ download }) => download)
       .flatMap((email) => planEmailRedo(folder, email, hasRivalEmails && unmerged.includes(email)));
 
-    // Each change of the grader renews the earlier result, so an old choice may be about another one.
-    const binding = latest.filter((one) => one.kind !== "keep-grades" || unmerged.includes(one));
+    // Each change of the grader renews the earlier result, so an old choice to keep it may be about another one.
+    const binding = latest.filter((one) => one.kind !== "keep-grades" || one.value === "" || unmerged.includes(one));
     const stored = noteFor(student, task) ?? { student, task };
     const note = binding.reduce(applyToNote, stored);
     if (note !== stored) writes.push(() => updateNotes(folder, [note]));
@@ -31,21 +32,28 @@ export function planRedo(folder: ClassFolder): (() => void)[] {
     };
     return unmerged.length > 0 ? [...writes, finishMerge] : writes;
   });
+  return [...decisionWrites, ...planCommentRedo(folder)];
 }
 
 /** Returns the same object if it has the decision already. */
 function applyToNote(note: Note, { kind, value, hash = "" }: Decision): Note {
   if (kind === "comment" && value !== (note.comment ?? "")) return { ...note, comment: value };
   if (kind === "handed-in" && value !== (findManualTime(note, hash) ?? "")) return withManualTime(note, hash, value);
-  if (kind === "keep-grades" && note.earlierResult)
-    return { ...note, earlierResult: { ...note.earlierResult, isKept: value !== "" } };
+
+  const { earlierResult } = note;
+  const isKept = value !== "";
+  if (kind === "keep-grades" && earlierResult && isKept !== (earlierResult.isKept ?? false))
+    return { ...note, earlierResult: { ...earlierResult, isKept } };
   return note;
 }
 
-/** Instructors also edit `class.json` by hand. So this happens once, and replaces only the deadline that has lost. */
-function redoExtension(folder: ClassFolder, { student, task, unmerged }: History): void {
-  const deadlines = unmerged.flatMap(({ kind, value }) => (kind === "due" ? value : []));
-  const latest = deadlines.pop();
+/**
+ * Instructors also edit `class.json` by hand. So this happens only when decisions have met, and replaces only a
+ * deadline that the log has too. `unapplied-decisions.ts` lists any other difference.
+ */
+function redoExtension(folder: ClassFolder, { student, task, decisions, unmerged }: History): void {
+  const deadlines = ["", ...decisions.flatMap(({ kind, value }) => (kind === "due" ? value : []))];
+  const latest = unmerged.some(({ kind }) => kind === "due") ? deadlines.pop() : undefined;
   const settings = readClassSettings(folder.settings, () => {}).tasks[task];
   if (latest === undefined || !settings?.due || !listedIn(folder.roster).some(({ id }) => id === student)) return;
 

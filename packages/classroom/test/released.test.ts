@@ -10,7 +10,8 @@ import { join } from "node:path";
 import { createTempFolder, writeFiles } from "@workbook/test-kit";
 import { beforeEach, expect, it } from "vitest";
 import { scoreResult } from "../src/grade/make-gradebook.ts";
-import { ClassToGrade, exportClass, lookAt, readClass } from "../src/index.ts";
+import { ClassToGrade, classFolder, exportClass, lookAt, readClass } from "../src/index.ts";
+import { planRedo } from "../src/redo-decisions.ts";
 import { findClusters } from "../src/report/clusters.ts";
 import second from "./released/class-8f353e49.json" with { type: "json" };
 import third from "./released/class-60a6575e.json" with { type: "json" };
@@ -18,6 +19,7 @@ import fifth from "./released/class-95ba47a4.json" with { type: "json" };
 import fourth from "./released/class-3633e849.json" with { type: "json" };
 import first from "./released/class-af90f07.json" with { type: "json" };
 import sixth from "./released/class-d039a87b.json" with { type: "json" };
+import seventh from "./released/class-f7026681.json" with { type: "json" };
 
 let dir = "";
 beforeEach(() => {
@@ -69,6 +71,13 @@ const classes: readonly Released[] = [
     points: "100 90 60 60 0→25",
     clusters: ["53189ffa", "36df267c"],
   },
+  {
+    release: "f7026681",
+    files: seventh,
+    finals: "20 20 10 20 20 14 0",
+    points: "100 100 30→50 100 100 100 0",
+    clusters: ["5d0abd58", "c136d47a", "c59757a8"],
+  },
 ];
 
 it.each(classes)("a class that was graded with $release still opens", ({ files, finals, points, clusters }) => {
@@ -104,4 +113,18 @@ it("a grade that was kept with d039a87b is still kept under today's grader", () 
   writeFiles(dir, sixth);
   const { grades } = new ClassToGrade(join(import.meta.dirname, "../../.."), dir).gradebook("A");
   expect(grades.find(({ student }) => student === "41002")).toMatchObject({ status: "graded", final: 18 });
+});
+
+it("the decisions that were merged with f7026681 all count, and only the open conflict is listed", () => {
+  writeFiles(dir, seventh);
+  const listed = lookAt(readClass(dir)).map(({ student, reason }) => `${student} ${reason.code}`);
+
+  expect(listed).toEqual(["1003 decisions-met", "1003 changed"]);
+  expect(planRedo(classFolder(dir))).toEqual([]);
+});
+
+it("an extension that a merge has dropped from a class of f7026681 is listed", () => {
+  writeFiles(dir, { ...seventh, "class.json": seventh["class.json"].replace(/"1002": "[^"]+"/, "") });
+  const reason = expect.objectContaining({ code: "extension-differs", by: "ta", value: "2026-12-08T23:59:59.999Z" });
+  expect(lookAt(readClass(dir))).toContainEqual(expect.objectContaining({ student: "1002", reason }));
 });

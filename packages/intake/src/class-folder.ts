@@ -33,8 +33,14 @@ export function classFolder(dir: string) {
     overrides: join(dir, "overrides.jsonl"),
     /** Who decided what about a grade, and when, as an append-only log. */
     decisions: join(dir, "decisions.jsonl"),
+    /** Tombstones of the students who were forgotten, as an append-only log. */
+    forgotten: join(dir, "forgotten.jsonl"),
+    /** When each download arrived, as an append-only log. */
+    downloadLog: join(dir, "downloads.jsonl"),
     /** The instructor's comments on clusters, which are groups of submissions that fail in the same way. */
     comments: join(dir, "comments.json"),
+    /** Each change of those comments, as an append-only log. */
+    commentLog: join(dir, "comments.jsonl"),
     /** Notes on individual grades: comments, submission times and changes. */
     notes: join(dir, "notes.json"),
     /** When each download arrived, and other facts that are recorded once. */

@@ -14,10 +14,11 @@ export { problemsOf, reasonOf, toStoredSentence, updatePhrases } from "./compat/
 export { hashFile, hasSameContents, saveFile } from "./files.ts";
 export { type Arrival, findEditTime, listArrivals, readHistory, updateHistory, withAliases } from "./history.ts";
 export * from "./index.ts";
-export { memoize, unique } from "./lists.ts";
+export { memoize, unique, uniqueValues } from "./lists.ts";
 export { describeForStudent, describeProblem, type Problem, type ProblemCode, toMessage } from "./problems/problem.ts";
 export { describeConflict, requireNoConflict } from "./read/conflict-markers.ts";
+export { normalizeWords, tokenize } from "./read/normalize.ts";
 export { isParticipant } from "./read/student-id.ts";
 export { listColumns } from "./read/table.ts";
 export { findTaskById, shortNameOf } from "./read/task-name.ts";
-export { describeStudentColumns, type KnownStudent, readCanvasIds, resolveAliases } from "./roster.ts";
+export { describeStudentColumns, type KnownStudent, listRows, readCanvasIds, resolveAliases } from "./roster.ts";

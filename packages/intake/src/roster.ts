@@ -141,6 +141,18 @@ export function knownStudents(file: string): KnownStudent[] {
   return withAliases(classFolder(dirname(file)), students);
 }
 
+/** Lists each student's row of a table, also of those who have left the class. An unreadable table has none. */
+export function listRows(file: string): (KnownStudent & { readonly isEnrolled: boolean })[] {
+  try {
+    const { all, used } = parseRoster(file, readMarkedText(file).text);
+    return keepExistingIds(all, used).map(({ id, name, email, logins, handles = [], withdrawal }) => {
+      return { id: normalizeId(id), name, email, logins: [...logins, ...handles], isEnrolled: !withdrawal };
+    });
+  } catch {
+    return [];
+  }
+}
+
 /** Says by which column a table identifies its students, for a message. */
 export function describeStudentColumns(file: string) {
   const { list, listed } = parseRoster(file, readMarkedText(file).text);

@@ -4,12 +4,12 @@
  * @module-tag thorough
  * @module-tag classes
  */
-import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hasGit, writeFiles } from "@workbook/test-kit";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { code, course, day, gradebook, onCanvas, type, worksheet, zip } from "./class-course.ts";
+import { commit, git } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
 // Hashing the real grader would take most of each command's time.
@@ -39,15 +39,6 @@ function setToday(number: number): void {
 const forBo = ["--student", "502"];
 const give = (points: string) => ["--points", points, "--reason", "oral exam"];
 const markConflict = (text: string) => `<<<<<<< HEAD\n${text.trim()}\n=======\n${text.trim()}\n>>>>>>> main\n`;
-
-function git(cwd: string, ...args: string[]): void {
-  spawnSync("git", ["-c", "user.name=s", "-c", "user.email=s@example.org", ...args], { cwd });
-}
-
-function commit(dir: string): void {
-  git(dir, "add", "-A");
-  git(dir, "commit", "-m", "change");
-}
 
 /** Decides on Bo in two copies, and merges each into the other. In a conflict, both keep the same side. */
 async function decideTwice(dir: string, earlier: readonly string[], later: readonly string[], kept = "older") {

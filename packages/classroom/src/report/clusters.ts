@@ -6,12 +6,11 @@
  * A cluster's key is the hash of its signature, and comments are stored by key. Earlier releases hashed the message
  * text of some failures instead. Those are the "legacy keys", and comments stored under them must still be found.
  */
-import { existsSync } from "node:fs";
 import type { RequirementRecord } from "@workbook/grading";
 import { rules, type Trace, type TraceStep } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
-import { classFolder, grouped, isTests, namesAt, readData, saveFile } from "@workbook/intake/internal";
-import * as z from "zod";
+import { classFolder, grouped, isTests, namesAt } from "@workbook/intake/internal";
+import { changeComments, readComments } from "../cluster-comments.ts";
 import { legacySignature, toOriginalWording } from "../compat/names-and-keys.ts";
 import { describeLoadFailure } from "../exports/results-files.ts";
 import { Results, sha256 } from "../grade/results.ts";
@@ -22,7 +21,7 @@ export type Cluster = ReturnType<typeof findClusters>[0];
 
 /** Lists all clusters, largest first. */
 export function findClusters({ dir, gradebook, resultOf }: ClassData) {
-  const comments = readComments(dir);
+  const comments = readComments(classFolder(dir));
   // Tests that miss a bug have no counterexample to cluster by.
   const failures = gradebook.grades
     .filter(({ task }) => !isTests(task))
@@ -99,23 +98,17 @@ export function commentOn(dir: string, clusterName: string, text: string): numbe
     return named;
   });
 
-  const comments = readComments(dir);
+  const folder = classFolder(dir);
+  const stored = readComments(folder);
+  const changes: Record<string, string> = {};
   // Move inherited comments to today's keys first, so that replacing one doesn't affect other clusters that share it.
-  for (const { name, comment } of clusters) if (comment) comments[name] = comment;
-  for (const key of clusters.flatMap(({ commentKeys }) => commentKeys.slice(1))) delete comments[key];
+  for (const { name, comment } of clusters) if (comment && comment !== stored[name]) changes[name] = comment;
+  for (const key of clusters.flatMap(({ commentKeys }) => commentKeys.slice(1)))
+    if (key in stored || key in changes) changes[key] = "";
 
-  for (const { name } of matches)
-    if (text === "") delete comments[name];
-    else comments[name] = text;
-
-  saveFile(classFolder(dir).comments, `${JSON.stringify(comments, null, 2)}\n`);
+  for (const { name } of matches) changes[name] = text;
+  changeComments(folder, changes);
   return new Set(matches.flatMap(({ students }) => students)).size;
-}
-
-/** Reads the comments, by cluster key. */
-function readComments(dir: string): Record<string, string> {
-  const file = classFolder(dir).comments;
-  return existsSync(file) ? readData(file, z.record(z.string(), z.string())) : {};
 }
 
 /**

@@ -33,7 +33,9 @@ export function storeAttempts(
     const target = filesOf(folder, submission, hash);
     const origin = filesOf(folder, earlier ?? submission, hash);
     const contents = incoming.find((one) => one.hash === hash)?.contents;
-    if (contents || origin !== target) syncFolder(target, contents ?? contentsOf(origin));
+    // After a Git merge, `submissions/` can have other files than `earlier` says, but this folder is named by its hash.
+    const isStored = origin === target || (hash !== latest && existsSync(target));
+    if (contents || !isStored) syncFolder(target, contents ?? contentsOf(origin));
   }
 
   // The files of an attempt that is no longer listed may be another student's, so they must not stay.

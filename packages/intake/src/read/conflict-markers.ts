@@ -3,7 +3,7 @@ import { basename, dirname } from "node:path";
 import { createInputError } from "../problems/input-error.ts";
 
 /** `class` restores these from the downloads and the logs of decisions. */
-const restoredFiles = new Set(["gradebook.json", "published.json", "collected.json", "notes.json"]);
+const restoredFiles = new Set(["gradebook.json", "published.json", "collected.json", "notes.json", "comments.json"]);
 
 /** Returns `undefined` if the text has no conflict markers. */
 export function describeConflict(file: string, text: string): string | undefined {

@@ -39,9 +39,9 @@ export async function type(command: string, { dir }: Course, ...args: string[]):
   return out;
 }
 
-const pick = (students: readonly Student[], { who }: Action) => students[who % students.length];
-const nameOf = ({ index }: Student) => names[index]!;
-const dateOf = (number: number) => day(number).toISOString().slice(0, 10);
+export const pick = (students: readonly Student[], { who }: Pick<Action, "who">) => students[who % students.length];
+export const nameOf = ({ index }: Student) => names[index]!;
+export const dateOf = (number: number) => day(number).toISOString().slice(0, 10);
 
 async function download(model: Model, course: Course, concerns?: Student): Promise<Outcome> {
   // After an email, time has passed, so the download can show that others have missed their deadline.
@@ -291,7 +291,7 @@ const actions = {
 const kinds = [...Object.keys(actions), "submit", "manualGrade", "extension", "deadline"] as Action["kind"][];
 const termLength = { minLength: kinds.length, maxLength: kinds.length };
 
-const anyDetails = fc.record({
+export const anyDetails = fc.record({
   who: fc.nat(11),
   points: fc.constantFrom(40, 70, 100),
   days: fc.integer({ min: 1, max: 4 }),

@@ -111,10 +111,13 @@ export function expectUnusedWorkListed({ model, grades, reasonsFor }: View): voi
   }
 }
 
+/** What a merge can take away for good: a line of `class.json`, and work whose download `forget` has emptied. */
+export const mergeLosses = ["extension-differs", "work-lost"];
+
 /** No edit on the model's platform outlasts its action, and all of its uploads belong to students. */
 export function expectNoFalseAlarms({ grades, reasonsFor }: View): void {
   const codes = [...grades.keys()].flatMap(reasonsFor).map(({ code }) => code);
-  const falseAlarms = ["upload-replaces", "not-in-upload", "attempts-differ", "refused", "remark"];
+  const falseAlarms = ["upload-replaces", "not-in-upload", "attempts-differ", "refused", "remark", ...mergeLosses];
   expect(codes.filter((code) => falseAlarms.includes(code))).toEqual([]);
 }
 

@@ -6,6 +6,7 @@
  * @module-tag classes
  */
 import { test, vi } from "vitest";
+import { checkMerges } from "./merges.ts";
 import { checkTerms, platforms } from "./terms.ts";
 
 // Hashing the real grader would take most of each command's time.
@@ -21,3 +22,12 @@ const cases = platforms.flatMap((platform, index) =>
 test.for(cases)("on $platform, with the seed $seed, every command keeps the invariants", async ({ platform, seed }) => {
   await checkTerms(platform, { seed, numRuns: 2 });
 });
+
+const merges = cases.filter(({ platform }) => platform !== "git");
+
+test.for(merges)(
+  "on $platform, with the seed $seed, no merge undoes anything in silence",
+  async ({ platform, seed }) => {
+    await checkMerges(platform, { seed, numRuns: 3 });
+  },
+);

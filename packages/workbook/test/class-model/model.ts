@@ -12,6 +12,8 @@ export interface Upload {
   readonly points: number;
   /** The upload that first had the same files. */
   readonly original?: Upload;
+  /** The day that the instructor has entered for it. */
+  handedIn?: number;
 }
 
 export interface Student {
@@ -79,7 +81,7 @@ export class Model {
     const isCollectedSinceDue = this.platform === "git" || this.lastDownload > this.dueFor(student);
     if (!upload) return isCollectedSinceDue ? 0 : undefined;
 
-    const lateDays = Math.min(10, Math.max(0, upload.day - this.dueFor(student)));
+    const lateDays = Math.min(10, Math.max(0, (upload.handedIn ?? upload.day) - this.dueFor(student)));
     return (Math.min(upload.points, this.maxPoints) * (10 - lateDays)) / 50;
   }
 }

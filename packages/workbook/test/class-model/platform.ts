@@ -83,7 +83,8 @@ export class Course {
     rmSync(join(this.#clones, this.idOf(student)), { recursive: true, force: true });
   }
 
-  async download(): Promise<void> {
+  /** Returns the paths of the new files. */
+  async download(): Promise<string[]> {
     const model = this.#model;
     model.lastDownload = model.today;
     const number = ++this.#downloadCount;
@@ -104,6 +105,7 @@ export class Course {
 
     // The minutes keep the downloads of one day in order.
     this.#files.download(model.today, files, number);
+    return Object.keys(files).map((name) => join(this.#files.downloads, name));
   }
 
   #table(): string {

@@ -46,7 +46,7 @@ export async function checkTerms(platform: Platform, runs: { seed: number; numRu
  * Two students are on time, and one of them submits again after the deadline. The third is late, and the fourth
  * missing.
  */
-async function startTerm(model: Model): Promise<Course> {
+export async function startTerm(model: Model): Promise<Course> {
   changeGrader(model.maxPoints);
   const course = new Course(model);
   const file = join(course.dir, "class.json");

@@ -1,10 +1,11 @@
 /** The path that every command takes to change a class: lock it, record the change, and publish the grades. */
 
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { relative, resolve, sep } from "node:path";
 import type { ClassFolder, Publication, Revision } from "@workbook/classroom/internal";
 import { yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
+import { indented } from "../../print.ts";
 import { watchSettings } from "./changed-settings.ts";
 import { createPrinter, displayPath, formatLines } from "./messages.ts";
 import { takeSnapshot } from "./snapshot.ts";
@@ -37,20 +38,14 @@ export async function changeClass(
 
   try {
     const describeSettings = await watchSettings(folder);
-    const redos = classroom.planRedo(folder);
-    const rollBack = takeSnapshot(folder);
-    let revision: Change | undefined;
-    try {
-      classroom.updateHistory(folder);
-      classroom.completeRecords(folder);
-      for (const redo of redos) redo();
-      const listSavedEdits = classroom.saveEditedSubmissions(folder);
-      revision = await record(folder);
-      edits = listSavedEdits();
-    } catch (error) {
-      rollBack();
-      throw error;
-    }
+    const recovery = await classroom.recoverFromMerge(root, folder);
+    edits = recovery.edits;
+    print(restoredText(folder, recovery.removed) + formatLines(...recovery.rosterNotes));
+
+    const { revision, hasRedone, savedEdits } = await recordAtomically(folder, record);
+    edits = [...edits, ...savedEdits];
+    const { removed, gradebook } = classroom.finishRecovery(root, folder, revision?.gradebook);
+    print(restoredText(folder, removed));
 
     classroom.updateHistory(folder);
     classroom.writeGitFiles(folder);
@@ -59,12 +54,13 @@ export async function changeClass(
     const hasGrades = revision?.gradebook !== undefined || existsSync(folder.gradebook);
     if (!revision || !hasGrades) return undefined;
 
-    const publication = await classroom.publishClass(root, folder, revision);
+    const publication = await classroom.publishClass(root, folder, { ...revision, gradebook });
     if (!options.json) process.stdout.write(await publicationText(publication));
 
     // This comes last, because the list of students can still have the changes of earlier runs.
     const conclusion = revision.describeNoChange?.(settingsText !== "" || edits.length > 0);
-    if (conclusion && !publication.hasChanged && redos.length === 0) print(`\n${conclusion}`);
+    const hasRepaired = hasRedone || recovery.removed.length + removed.length > 0;
+    if (conclusion && !publication.hasChanged && !hasRepaired) print(`\n${conclusion}`);
     return publication;
   } finally {
     unlock();
@@ -72,12 +68,46 @@ export async function changeClass(
   }
 }
 
+/** Repeats the decisions that a merge has lost, and records the change. If that throws, both are rolled back. */
+async function recordAtomically(folder: ClassFolder, record: (folder: ClassFolder) => Promise<Change | undefined>) {
+  const classroom = await import("@workbook/classroom/internal");
+  const redos = classroom.planRedo(folder);
+  const rollBack = takeSnapshot(folder);
+
+  try {
+    classroom.updateHistory(folder);
+    classroom.completeRecords(folder);
+    for (const redo of redos) redo();
+    classroom.logDownloads(folder);
+
+    const listSavedEdits = classroom.saveEditedSubmissions(folder);
+    const revision = await record(folder);
+    return { revision, hasRedone: redos.length > 0, savedEdits: listSavedEdits() };
+  } catch (error) {
+    rollBack();
+    throw error;
+  }
+}
+
 /** For commands that only read a class: publishes first if a file was edited or merged, so that all tables agree. */
 export async function publishEdits(dir: string): Promise<void> {
-  const { classFolder, isOutdated, planRedo, requireMerged } = await import("@workbook/classroom/internal");
+  const { classFolder, isOutdated, needsRecovery, planRedo, requireMerged } = await import(
+    "@workbook/classroom/internal"
+  );
   const folder = classFolder(resolve(dir));
   requireMerged(folder);
-  if (isOutdated(folder) || planRedo(folder).length > 0) await changeClass(dir, {}, async () => ({}));
+  const wasMerged = needsRecovery(folder) || planRedo(folder).length > 0;
+  if (wasMerged || isOutdated(folder)) await changeClass(dir, {}, async () => ({}));
+}
+
+/** Names only the top level of the class's folder, because the paths below it can name the student. */
+function restoredText({ dir }: ClassFolder, paths: readonly string[]): string {
+  if (paths.length === 0) return "";
+
+  const names = new Set(paths.map((path) => relative(dir, path).split(sep)[0]).sort());
+  const removal = `Removed a forgotten student's data, which a Git merge can bring back, from ${[...names].join(", ")}.`;
+  const advice = "To enroll that student again, pass a new download of the class list.";
+  return yellow(`${indented(removal, 0)}\n${indented(advice, 0)}\n`);
 }
 
 function editText(task: string, copy: string, student: string): string {

@@ -168,9 +168,8 @@ async function importFiles(
   options: Options,
   print: Print,
 ): Promise<ImportResult> {
-  const { collectDownloads, importSubmissions, requireClassGrader, confirmCollected, takeTables } = await import(
-    "@workbook/classroom/internal"
-  );
+  const { collectDownloads, confirmCollected, importSubmissions, logNewDownloads, requireClassGrader, takeTables } =
+    await import("@workbook/classroom/internal");
   const task = options.student === undefined ? options.task : undefined;
 
   const { notes, unused: unusedTables } = takeTables(folder, files.filter(isTable), task);
@@ -183,6 +182,7 @@ async function importFiles(
   if (email || kept.length > 0 || existsSync(folder.collected)) requireClassGrader(root, folder);
   const leftovers = await collectDownloads(folder, (id) => setStatusLine(id));
   setStatusLine("");
+  logNewDownloads(folder);
   if (email) confirmCollected(folder, email.path, email.student);
   if (email) print(await holdersText(folder, email.holders));
 

@@ -62,11 +62,12 @@ async function recordOverride(
   points: string | undefined,
   worth: number,
 ): Promise<Override> {
-  const { addOverride, logDecision, readOverrides, timeAfter, updateNotes } = await import(
+  const { addOverride, findTombstones, logDecision, readOverrides, timeAfter, updateNotes } = await import(
     "@workbook/classroom/internal"
   );
   const share = points === undefined ? null : await parsePoints(points, worth);
-  const at = timeAfter(readOverrides(folder.overrides).filter(matches({ student, task })));
+  const earlier = readOverrides(folder.overrides).filter(matches({ student, task }));
+  const at = timeAfter([...earlier, ...findTombstones(folder, student)]);
   const given = { at, by, student, task, points: share, reason };
 
   addOverride(folder.overrides, given);
@@ -133,7 +134,7 @@ export async function acceptGrades(folder: ClassFolder, options: StudentOptions)
   });
   updateNotes(folder, notes);
 
-  const sources = allItems.flatMap(({ reason }) => (reason.code === "unmatched" ? reason.source : []));
+  const sources = allItems.flatMap(({ reason }) => ("source" in reason ? reason.source : []));
   // Only its name can say which task unmatched work is for.
   const isMeant = (source: string) => !taskFilter || data.tasks.length === 1 || source.includes(taskFilter);
   if (!id) acceptUnmatched(folder, sources.filter(isMeant));

@@ -15,7 +15,15 @@ export function takeSnapshot(folder: ClassFolder): () => void {
   const { settings, grader, roster, collected, overrides, decisions, comments, notes, history, published } = folder;
   const records = [settings, grader, roster, collected, overrides, decisions, comments, notes, history, published];
   const listRecords = () =>
-    [...records, folder.local, folder.submissions, folder.attempts, folder.edited].flatMap(listTree);
+    [
+      ...records,
+      folder.downloadLog,
+      folder.commentLog,
+      folder.local,
+      folder.submissions,
+      folder.attempts,
+      folder.edited,
+    ].flatMap(listTree);
   // Downloads are large, and only `forget` changes one that is stored, so their names are enough.
   const listPaths = () => [...listRecords(), ...listTree(folder.downloads)].map(({ path }) => path);
 

@@ -1,0 +1,20 @@
+/**
+ * Random decisions in two clones of a class. `many-terms.test.ts` tries more before a release.
+ *
+ * @module-tag thorough
+ * @module-tag classes
+ */
+import { hasGit } from "@workbook/test-kit";
+import { test, vi } from "vitest";
+import { checkMerges } from "./merges.ts";
+
+// Hashing the real grader would take most of each command's time.
+vi.mock(import("../../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
+  ...(await importOriginal()),
+  graderHash: () => "grader",
+}));
+
+test.skipIf(!hasGit).for(["canvas", "moodle"] as const)(
+  "on %s, no merge undoes a decision in silence, or brings back a forgotten student (needs Git)",
+  (platform) => checkMerges(platform, { seed: platform === "canvas" ? 7 : 10, numRuns: 2 }),
+);
