@@ -2,7 +2,7 @@
 const { spawn } = require("node:child_process");
 const { constants } = require("node:os");
 const { basename, join } = require("node:path");
-const { markInstalled, findMissingPackage } = require("./missing-packages.cjs");
+const { markInstalled, findMissingPackage, findUnlockedWorkspace } = require("./missing-packages.cjs");
 const { withLock } = require("./lock.cjs");
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"];
@@ -24,7 +24,7 @@ async function install(root) {
       : `Updating the packages: ${missing} is missing or doesn't match package-lock.json.`,
   );
   // `npm ci` starts by deleting node_modules, including our caches. Offline, that would leave no packages at all.
-  const command = isFirst ? ["ci"] : ["install", "--no-save"];
+  const command = isFirst ? chooseFirstCommand(root) : ["install", "--no-save"];
   const { code, signal } = await runNpm(root, [...command, "--include=dev", "--include=optional", "--loglevel=warn"]);
   if (code === 0) return markInstalled(root);
   // Clear the spinner that npm leaves behind.
@@ -32,6 +32,15 @@ async function install(root) {
   const reason = signal ? "The installation was stopped" : "npm could not install the packages; see its output above";
   const exitCode = signal ? 128 + constants.signals[signal] : 1;
   throw Object.assign(new Error(`${reason}. Run the command again to retry.`), { exitCode });
+}
+
+/** Updates by versions up to 0.6.0 dropped an instructor's own exercises from the lock file. */
+function chooseFirstCommand(root) {
+  const unlocked = findUnlockedWorkspace(root);
+  if (unlocked === undefined) return ["ci"];
+
+  log(`Adding ${unlocked} to package-lock.json. To add it to the course's lists too, run: npm run check -- --write`);
+  return ["install"];
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Compares package-lock.json with npm's hidden lockfile in node_modules, which takes a few milliseconds. */
 const { createHash } = require("node:crypto");
-const { existsSync, readFileSync, writeFileSync } = require("node:fs");
+const { existsSync, readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 
 const stampFile = "node_modules/.workbook-packages";
@@ -22,6 +22,15 @@ function findMissingPackage(root) {
       : version === undefined || path in installedPackages;
   const missing = Object.entries(readPackages(lockfile)).find((entry) => isNeededHere(entry) && !isInstalled(entry));
   return missing?.[0];
+}
+
+/** Returns the first exercise or solution that the lock file lacks, if any. `npm ci` would reject the course. */
+function findUnlockedWorkspace(root) {
+  const lockedPackages = readPackages(join(root, "package-lock.json"));
+  return ["exercises", "solutions"]
+    .filter((parent) => existsSync(join(root, parent)))
+    .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
+    .find((folder) => existsSync(join(root, folder, "package.json")) && !(folder in lockedPackages));
 }
 
 /**
@@ -53,4 +62,4 @@ function isNeededHere([path, { optional, os = [], cpu = [], libc }]) {
   return !optional || (libc === undefined && os.includes(process.platform) && cpu.includes(process.arch));
 }
 
-module.exports = { markInstalled, findMissingPackage };
+module.exports = { markInstalled, findMissingPackage, findUnlockedWorkspace };

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isReady } from "@workbook/course/internal/update/is-ready";
+import { isMergeDue } from "@workbook/course/internal/update/merge-state";
 import { findShellExercise, formatRelease, npmRun, readRelease } from "@workbook/grading/course";
 import { Command, CommanderError } from "commander";
 import { instructorCommands } from "./commands/class/index.ts";
@@ -110,7 +111,8 @@ async function answerWithoutCommand(argv: readonly string[]): Promise<string | u
 /** True if the arguments ask for a grade in worker processes, and no update has to come first. */
 function isGradeCommand([name, ...options]: readonly string[]): boolean {
   const needsNoWorker = options.some((option) => ["--help", "-h", "--ui"].includes(option));
-  return name === "grade" && !needsNoWorker && existsSync(join(learnerFolder, "exercises")) && isReady(root);
+  if (name !== "grade" || needsNoWorker) return false;
+  return existsSync(join(learnerFolder, "exercises")) && isReady(root) && !isMergeDue(root);
 }
 
 /** True if the user types `npm run COMMAND`, as in a clone. An installed course can also be run with `npx workbook`. */
@@ -128,9 +130,16 @@ async function prepareFolder(command: string): Promise<void> {
     );
 
   // Updates are rare, and their code takes longer to load than most commands run.
-  if (isReady(root)) return;
-  const { readyCourse } = await import("@workbook/course/internal/ready-course");
-  readyCourse(root, command === "update");
+  if (!isReady(root)) {
+    const { readyCourse } = await import("@workbook/course/internal/ready-course");
+    readyCourse(root, command === "update");
+  }
+
+  // `update` does this itself, because its exit code depends on the outcome.
+  if (command !== "update" && isMergeDue(root)) {
+    const { mergeAdditions } = await import("./update/merge-additions.ts");
+    await mergeAdditions(root);
+  }
 }
 
 /** Loads the named command, or all of them for help and for spelling suggestions. */

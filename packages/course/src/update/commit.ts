@@ -27,10 +27,11 @@ interface Change {
  * Merges the upstream branch, whose files the folder must already have. The learner's uncommitted changes stay
  * uncommitted.
  *
+ * @param mergedPaths the files to commit as they are on disk, because an instructor's additions were merged into them
  * @returns false if there was nothing to commit
  * @throws Error with the reason why it can't; the branch is then unchanged
  */
-export function commitUpdate(root: string): boolean {
+export function commitUpdate(root: string, mergedPaths: readonly string[] = []): boolean {
   if (isInConflict(root)) throw new Error("a merge or rebase is in progress");
   if (tryGit(root, "symbolic-ref", "HEAD") === undefined) throw new Error("no branch is checked out");
 
@@ -46,7 +47,7 @@ export function commitUpdate(root: string): boolean {
     throw new Error("the remote branch has changes in src/, which only git pull can merge");
 
   const courseChanges = changes.filter(({ path }) => !isWork(path));
-  const generatedPaths = listGeneratedFiles(root);
+  const generatedPaths = [...listGeneratedFiles(root), ...mergedPaths];
   const parents = head === upstream ? [head] : [head, upstream].filter((commit) => commit !== base);
   const commit = createCommit(root, writeTree(root, courseChanges, generatedPaths), parents);
   if (commit === head) return false;
@@ -75,7 +76,7 @@ function listChanges(root: string, from: string, to: string): Change[] {
   });
 }
 
-/** Builds the commit's tree in a temporary index. In a conflict, upstream's file wins, as it did on disk. */
+/** Builds the commit's tree in a temporary index. Upstream's file wins a conflict, unless it's a generated one. */
 function writeTree(root: string, changes: readonly Change[], generatedPaths: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), "workbook-index-"));
   const env = { GIT_INDEX_FILE: join(folder, "index") };

@@ -15,12 +15,17 @@ export type Tree = ReadonlyMap<string, string>;
 const generatedFolders = new Set(["node_modules", ".git", ".turbo", ".workbook", "dist", "cache", ".temp"]);
 const apiPages = "docs/api/";
 
-/** Files that belong to the user: logs, an update's backups, and git markers in `src/`. */
-const userFiles = /\.log$|\.mine(-\d+)?(\.md)?$|^exercises\/[^/]+\/src\/\.git(keep|ignore)$/;
+/** Files that belong to the user, like an update's backups: logs, and git markers in `src/`. */
+const userFiles = /\.log$|^exercises\/[^/]+\/src\/\.git(keep|ignore)$/;
+
+/** True for the backup of a file that an update has replaced, such as `README.mine.md`. */
+export function isBackup(path: string): boolean {
+  return /\.mine(-\d+)?(\.md)?$/.test(path);
+}
 
 /** True if a file of this path can belong to a version of the course. */
 export function isCourseFile(path: string): boolean {
-  if (userFiles.test(path) || isSystemFile(path) || path.startsWith(apiPages)) return false;
+  if (userFiles.test(path) || isBackup(path) || isSystemFile(path) || path.startsWith(apiPages)) return false;
   return !path.split("/").some((name) => generatedFolders.has(name));
 }
 

@@ -26,7 +26,7 @@ import {
 } from "./record.ts";
 import { type StagedStep, stageUpdate } from "./stage.ts";
 import { syncStarters } from "./starters.ts";
-import { backupsText, changesText, type UpdateSummary, workText } from "./update-text.ts";
+import { backupsText, changesText, mergesText, type UpdateSummary, workText } from "./update-text.ts";
 
 /** A new version, and the folder that it is for. */
 export interface NewVersion extends Partial<Omit<CourseRecord, "files">> {
@@ -35,14 +35,18 @@ export interface NewVersion extends Partial<Omit<CourseRecord, "files">> {
   /** The new version's files that belong in the learner's folder. */
   readonly files: Files;
   readonly dryRun?: boolean;
+  /** The instructor's own exercises, which stay even if Git's history makes them look like the course's. */
+  readonly ownIds?: readonly string[];
 }
 
 /** Returns the message for the learner; `undefined` if the course is up to date. */
-export function updateCourse({ root, files, dryRun = false, ...origin }: NewVersion): string | undefined {
+export function updateCourse({ root, files, dryRun = false, ownIds = [], ...origin }: NewVersion): string | undefined {
   const contents = withStarters(files);
   const record = { ...origin, files: hashFiles(contents), judging: origin.judging ?? new Map() };
-  const describe = (summary: UpdateSummary) => changesText(summary) + workText(summary);
-  const message = applyUpdate(root, { previousRecord: readCurrentRecord(root), contents, record, dryRun, describe });
+  const describe = (summary: UpdateSummary) =>
+    changesText(summary) + workText(summary) + (ownIds.length > 0 ? mergesText(summary) : backupsText(summary));
+  const previousRecord = readCurrentRecord(root);
+  const message = applyUpdate(root, { previousRecord, contents, record, dryRun, ownIds, describe });
   if (!dryRun) syncStarters(root);
   return message;
 }
@@ -76,7 +80,7 @@ export function syncAfterUnpack(root: string): string | undefined {
     previousRecord: readRecord(root, settledFile),
     contents: withStarters(new Map(unpackedFiles)),
     record,
-    describe: (summary) => leftoversText(summary) + workText(summary),
+    describe: (summary) => leftoversText(summary) + workText(summary) + backupsText(summary),
   });
 }
 
@@ -87,6 +91,7 @@ interface UpdateRequest {
   readonly contents: Files;
   readonly record: CourseRecord;
   readonly dryRun?: boolean;
+  readonly ownIds?: readonly string[];
   readonly describe: (summary: UpdateSummary) => string;
 }
 
@@ -96,9 +101,10 @@ function leftoversText({ steps }: UpdateSummary): string {
 }
 
 function applyUpdate(root: string, request: UpdateRequest): string | undefined {
-  const { previousRecord, contents, record, dryRun, describe } = request;
+  const { previousRecord, contents, record, dryRun, ownIds = [], describe } = request;
   const now = hashFiles(listCourseFiles(root));
-  const baseline = findBaseline(root, now, previousRecord, contents);
+  const isOwn = (path: string) => ownIds.includes(/^(?:exercises|solutions)\/([^/]+)\//.exec(path)?.[1] ?? "");
+  const baseline = new Map([...findBaseline(root, now, previousRecord, contents)].filter(([path]) => !isOwn(path)));
   const before = { files: baseline, judging: previousRecord?.judging ?? new Map() };
   const next = hashFiles(contents);
   const steps = planUpdate({ before: before.files, now, next }).map((step) => withBackupPath(root, now, step));

@@ -44,17 +44,16 @@ export function changesText({ steps, exercises, newExercises, starters }: Update
   );
 }
 
-/** Says what happened to the learner's files, and what to do next. */
-export function workText({ steps, toRegrade, started, ...summary }: UpdateSummary): string {
+/** Says what happened to the learner's work, and what to do next. */
+export function workText({ toRegrade, started, ...summary }: UpdateSummary): string {
   const starters = summary.starters.filter((id) => started.includes(id));
-  const text = joinLines(
+  return joinLines(
     "Your work in src/ is unchanged.",
     starters.length > 0 &&
       `You started ${formatNumbers(starters, summary.exercises)} from an earlier starter. To compare: npm run diff -- ${abbreviateId(starters[0]!, summary.exercises)}`,
     toRegrade.length > 0 &&
       `Exercises that you solved have changed. Grade them again: npm run grade -- ${formatNumbers(toRegrade, summary.exercises, " ")}`,
   );
-  return text + backupsText({ steps });
 }
 
 /** Lists the modified files that were backed up. */
@@ -63,6 +62,15 @@ export function backupsText({ steps }: Pick<UpdateSummary, "steps">): string {
   return joinLines(
     backups.length > 0 && "The update replaced files that you had changed. Your versions are saved as:",
     ...backups.map((path) => `  ${path}`),
+  );
+}
+
+/** Lists the modified files for an instructor with own exercises, whose backups the new version merges. */
+export function mergesText({ steps }: Pick<UpdateSummary, "steps">): string {
+  const paths = steps.flatMap(({ path, aside }) => (aside === undefined ? [] : path));
+  return joinLines(
+    paths.length > 0 && "These files have changes of yours to merge:",
+    ...paths.map((path) => `  ${path}`),
   );
 }
 

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { isSystemFile } from "@workbook/compiler/internal/file-names";
+import { isBackup } from "@workbook/course/internal/update/files";
 import type { CheckResult } from "@workbook/grading/run";
 import ts from "typescript";
 import { toResult } from "../cli/tally.ts";
@@ -94,14 +95,14 @@ export class Project {
 
 /**
  * The files that git tracks or would add. A learner's edition isn't a git clone, so there this lists all files that
- * aren't generated.
+ * aren't generated. An update's backups never count.
  */
 function listFiles(root: string): string[] {
   if (!existsSync(join(root, ".git"))) return walk(root, "");
   const args = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
   const paths = execFileSync("git", args, { cwd: root, encoding: "utf8" }).split("\0");
   return [...new Set(paths)].filter(
-    (path) => path !== "" && statSync(join(root, path), { throwIfNoEntry: false })?.isFile(),
+    (path) => path !== "" && !isBackup(path) && statSync(join(root, path), { throwIfNoEntry: false })?.isFile(),
   );
 }
 
@@ -111,7 +112,7 @@ function walk(root: string, folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = folder === "" ? entry.name : `${folder}/${entry.name}`;
     if (entry.isDirectory()) return generatedFolders.includes(entry.name) ? [] : walk(root, path);
-    return entry.isFile() && !isSystemFile(path) ? [path] : [];
+    return entry.isFile() && !isSystemFile(path) && !isBackup(path) ? [path] : [];
   });
 }
 

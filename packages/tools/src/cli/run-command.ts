@@ -1,6 +1,8 @@
 /** The common entry point of this package's commands. */
+import { isMergeDue } from "@workbook/course/internal/update/merge-state";
 import { readyCourse, root } from "@workbook/workbook";
 import { restoreSwallowedOptions } from "@workbook/workbook/internal/swallowed-options";
+import { mergeAdditions } from "@workbook/workbook/internal/update/merge-additions";
 import type { Command } from "commander";
 import { exitOnInterrupt } from "./interrupt.ts";
 import { clearProgress } from "./terminal.ts";
@@ -14,6 +16,7 @@ export async function runCommand(command: Command, { usesWork = true } = {}): Pr
   try {
     const argv = restoreSwallowedOptions(command, process.argv.slice(2));
     if (usesWork) readyCourse(root);
+    if (usesWork && isMergeDue(root)) await mergeAdditions(root);
     await command.parseAsync(argv, { from: "user" });
   } catch (error) {
     reportError(error);

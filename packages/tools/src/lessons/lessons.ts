@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
+import { isBackup } from "@workbook/course/internal/update/files";
 import { exerciseIds, type RequirementRecord } from "@workbook/grading";
 import type { CheckResult } from "@workbook/grading/run";
 import { writeAtomic } from "@workbook/launcher";
@@ -167,6 +168,6 @@ function findMarkdownFiles(root: string, folder: string, { isRecursive = false }
 
 function listEntries(folder: string) {
   if (!existsSync(folder)) return [];
-  const entries = readdirSync(folder, { withFileTypes: true });
+  const entries = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isBackup(name));
   return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -3,6 +3,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
+import { isBackup } from "@workbook/course/internal/update/files";
+import { firstOwnNumber } from "@workbook/course/internal/update/own-exercises";
 import { exerciseIds, shortName } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { Command } from "commander";
@@ -11,9 +13,6 @@ import { runNpm } from "../init/npm.ts";
 import { root } from "../installation.ts";
 import { exampleFiles, exampleStory, type File } from "./new/example.ts";
 import { workspaceFiles } from "./new/workspaces.ts";
-
-/** The course's own exercises stay below this number. */
-const firstOwnNumber = 50;
 
 export function newCommand(): Command {
   return new Command("new")
@@ -103,7 +102,7 @@ export function writeAllOrNone(folders: readonly string[], files: readonly File[
  */
 function updateCourseTables(): void {
   const docs = existsSync(join(root, "docs")) ? listNames(join(root, "docs")).map((name) => `docs/${name}`) : [];
-  const pages = ["README.md", "exercises/README.md", ...docs].filter((path) => path.endsWith(".md"));
+  const pages = ["README.md", "exercises/README.md", ...docs].filter((path) => path.endsWith(".md") && !isBackup(path));
   for (const page of pages.filter((path) => existsSync(join(root, path)))) {
     const text = readFileSync(join(root, page), "utf8");
     const updatedText = regenerateTables(page, text, { root, ids: exerciseIds(root) });

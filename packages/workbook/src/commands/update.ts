@@ -8,13 +8,17 @@ import { join, resolve } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { readyCourse } from "@workbook/course/internal/ready-course";
 import { commitUpdate } from "@workbook/course/internal/update/commit";
-import type { Files } from "@workbook/course/internal/update/files";
-import { isClone } from "@workbook/course/internal/update/git";
+import { type Files, listExercises } from "@workbook/course/internal/update/files";
+import { isClone, readUpstreamTree } from "@workbook/course/internal/update/git";
 import { selectLearnerVersion, updateFromPackage } from "@workbook/course/internal/update/installed-course";
+import { isMergeDue, readMergeState } from "@workbook/course/internal/update/merge-state";
+import { isInstructors, listAddedExercises } from "@workbook/course/internal/update/own-exercises";
+import { readCurrentRecord } from "@workbook/course/internal/update/record";
 import { updateCourse } from "@workbook/course/internal/update/update-course";
 import { Command, Option } from "commander";
 import { isUrl, packCourse, readManifest, runNpm, tarballFolder } from "../init/npm.ts";
 import { isInstalled, learnerFolder, root } from "../installation.ts";
+import { listMergedFiles, mergeAdditions } from "../update/merge-additions.ts";
 import { extractCourse, fetchNewest, loadVersion, readArchive } from "../update/new-version.ts";
 
 interface Options {
@@ -22,13 +26,14 @@ interface Options {
   readonly to?: string;
   readonly dryRun?: boolean;
   readonly installed?: boolean;
+  readonly merge?: boolean;
   readonly commit: boolean;
 }
 
 export function updateCommand(): Command {
   return new Command("update")
     .description(
-      `Update the course to a new version. Your work in src/ isn't touched. If the update replaces another file that you changed, your version is kept next to it, as in README.mine.md. You can interrupt the command at any time and run it again.
+      `Update the course to a new version. Your work in src/ isn't touched. If the update replaces another file that you changed, your version is kept next to it, as in README.mine.md. In a course with your own exercises, it merges such changes. You can interrupt the command at any time and run it again.
 
 ${isInstalled ? "If your course came from a repository, the command fetches the newest version itself." : "In a clone, the command fetches the newest version itself. It commits that version and the starters that you haven't touched, but none of your work."}`,
     )
@@ -44,11 +49,12 @@ ${isInstalled ? "If your course came from a repository, the command fetches the 
       ),
     )
     .addOption(new Option("--installed", "only sync this folder with the package that npm has installed").hideHelp())
+    .addOption(new Option("--merge", "only merge your own exercises into the last update").hideHelp())
     .addOption(
       new Option("--no-commit", "in a clone, change only the files, and no commit or branch").hideHelp(isInstalled),
     )
     .option("--dry-run", "show what would change, without changing anything")
-    .action(update);
+    .action((options: Options) => (options.merge ? finishMerge() : update(options)));
 }
 
 async function update({ from, to, dryRun = false, installed = false, commit }: Options): Promise<void> {
@@ -56,6 +62,9 @@ async function update({ from, to, dryRun = false, installed = false, commit }: O
     throw new Error("this course can only update its own folder; in the other one, run: npm run update");
 
   const target = to === undefined ? learnerFolder : resolve(to);
+  // An earlier version may have applied the last update. This comes first, because it needs no new version.
+  if (target === root && !dryRun) await finishMerge();
+
   const message = isInstalled
     ? await updateInstalled(installed ? undefined : (from ?? readOrigin(learnerFolder)), dryRun)
     : await updateFolder(target, from, dryRun);
@@ -70,6 +79,8 @@ async function update({ from, to, dryRun = false, installed = false, commit }: O
   if (message === undefined) process.stdout.write(installed ? "The new version is installed.\n" : upToDateText(from));
   else process.stdout.write(dryRun ? `Nothing was changed. An update would report:\n\n${message}` : message);
 
+  if (message !== undefined && !isInstalled && !dryRun) await mergeWithNewVersion(target);
+
   const isUpdatingClone = isClone(target) && !isInstalled && !dryRun;
   if (!isUpdatingClone) return;
 
@@ -81,10 +92,25 @@ async function update({ from, to, dryRun = false, installed = false, commit }: O
     );
 }
 
+/** Starts the merge of an instructor's own exercises, or repeats one that has failed. */
+async function finishMerge(): Promise<void> {
+  const isUnfinished = isMergeDue(root) || readMergeState(root)?.status === "failed";
+  if (isUnfinished && !(await mergeAdditions(root))) process.exitCode = 1;
+}
+
+async function mergeWithNewVersion(target: string): Promise<void> {
+  const version = readCurrentRecord(target)?.files ?? new Map();
+  if (listAddedExercises(target, version).length === 0) return;
+
+  const args = [join(target, "packages", "launcher", "bin.cjs"), "update", "--merge"];
+  const [code] = await once(spawn(process.execPath, args, { cwd: target, stdio: "inherit" }), "close");
+  if (code !== 0) process.exitCode = 1;
+}
+
 /** The course works without the commit, so a failure is only a warning. */
 function commitAndReport(): void {
   try {
-    if (commitUpdate(root))
+    if (commitUpdate(root, listMergedFiles(root)))
       process.stdout.write(
         "Committed the course's files and the untouched starters, so git status lists only your work.\n",
       );
@@ -114,7 +140,12 @@ async function updateFolder(target: string, from: string | undefined, dryRun: bo
   if (!existsSync(join(target, "exercises"))) throw new Error(`there is no course in ${target}`);
   if (target !== root && !dryRun) readyCourse(target);
   const files = await loadNewVersion(from, target);
-  return files && updateCourse({ root: target, files, dryRun });
+  if (!files) return undefined;
+
+  // If upstream is the instructor's repository, an exercise that it no longer has was removed on purpose.
+  const received = from === undefined && target === root ? listExercises(readUpstreamTree(root)) : [];
+  const ownIds = listAddedExercises(target, files).filter((id) => isInstructors(target, id) && !received.includes(id));
+  return updateCourse({ root: target, files, dryRun, ownIds });
 }
 
 /** The new version; `undefined` if there is none. */

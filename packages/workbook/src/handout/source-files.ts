@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isCourseFile } from "@workbook/course/internal/update/files";
+import { isBackup, isCourseFile } from "@workbook/course/internal/update/files";
 import { tryGit } from "@workbook/course/internal/update/git";
 import { needsProtocols } from "./black-boxes.ts";
 import { isForLearners, listTrackedFiles } from "./learner-edition.ts";
@@ -36,7 +36,7 @@ export function createWorkspaceFilter(root: string, ids: readonly string[]): (pa
 export function listSourceFiles(root: string, ids: readonly string[]): SourceFiles {
   const isIncluded = createWorkspaceFilter(root, ids);
   const isWanted = (path: string) => isForLearners(path) && isIncluded(path) && existsSync(join(root, path));
-  const trackedFiles = listTrackedFiles(root).filter(isWanted);
+  const trackedFiles = listTrackedFiles(root).filter((path) => isWanted(path) && !isBackup(path));
   const output = tryGit(root, "ls-files", "-z", "--others", "--exclude-standard", "--", "exercises") ?? "";
   const untrackedFiles = output.split("\0").filter((path) => path !== "" && isCourseFile(path) && isWanted(path));
 
