@@ -72,9 +72,9 @@ export function takeTables(folder: ClassFolder, files: readonly string[], task?:
   const unused: Unused[] = classifiedFiles.flatMap(({ file, kind, why, code }) => (kind ? [] : { file, why, code }));
   const tables = classifiedFiles.filter(isTable);
 
-  if (!existsSync(folder.roster)) {
-    const first = chooseFirstRoster(tables);
-    if (!first) return { notes, unused };
+  const first = existsSync(folder.roster) ? undefined : chooseFirstRoster(tables);
+  if (!first && !existsSync(folder.roster)) return { notes, unused };
+  if (first) {
     copyRoster(folder, first.file);
     notes.push(`class list: ${plural(readRoster(folder.roster).length, "student")}, from ${basename(first.file)}`);
   }
@@ -84,15 +84,27 @@ export function takeTables(folder: ClassFolder, files: readonly string[], task?:
     : downloadsOf(folder).findLast(({ kind }) => kind === "works")?.task;
 
   const storedTables = tables.flatMap(({ kind, file }) => {
-    unused.push(...explainCopy(folder, file));
+    unused.push(...(explainFormerList(folder, kind, file) ?? explainCopy(folder, file)));
     if (sharesStudents(folder, file))
       return storeDownload(folder, kind, file, { task: kind === "list" ? since : undefined });
     unused.push({ file, code: "other-class", why: describeOtherClass(folder, file) });
     return [];
   });
 
+  // The instructor may have meant a list as a gradebook. The first class list has its own note.
+  const listNotes = storedTables
+    .filter(({ kind, path }) => kind === "list" && basename(path) !== basename(first?.file ?? ""))
+    .map(({ path }) => `${basename(path)}: read only as a class list, because it has no platform's grade columns`);
+
   recordAliases(folder);
-  return { notes: [...notes, ...updateRoster(folder, storedTables)], unused };
+  return { notes: [...notes, ...listNotes, ...updateRoster(folder, storedTables)], unused };
+}
+
+/** Versions up to 0.6.0 stored a gradebook with rows above its header as a class list, and a stored file keeps its kind. */
+function explainFormerList(folder: ClassFolder, kind: Download["kind"], file: string): Unused[] | undefined {
+  const wasList = kind !== "list" && findArrival(folder, file)?.key.startsWith("list/");
+  const why = "was stored only as a class list; to use its grade columns too, rename it and pass it again";
+  return wasList ? [{ file, why }] : undefined;
 }
 
 const maxTableBytes = 2 ** 25;

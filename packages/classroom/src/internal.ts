@@ -29,6 +29,7 @@ export { timeAfter } from "./log-file.ts";
 export { finishRecovery, logNewDownloads, needsRecovery, recoverFromMerge } from "./merge-recovery.ts";
 export { groupByGrade, listFalls } from "./needs-attention.ts";
 export { acceptUnmatched, updateNotes, withManualTime } from "./notes.ts";
+export { listOpenExtensions } from "./open-extensions.ts";
 export { completeRecords, isOutdated, type Publication, publishClass, type Revision } from "./publish.ts";
 export { readPublished, updatePublished } from "./published.ts";
 export { findQuestions, type Sheet, type SheetRequest } from "./questions/find-questions.ts";

@@ -47,11 +47,43 @@ test("a name in a student's code, messages, prints and verdicts doesn't reach th
   expect(read(debrief)).not.toMatch(/Zebulon|\b(ann|bob|cyd|dan|eve)\b|of 20/i);
 });
 
-test("a lesson without rules is debriefed by requirement, and a picture without a story is shown as it is", () => {
+/** A course with only the class's exercise, in which these files are replaced. */
+function courseWith(files: Readonly<Record<string, string>>): string {
   const course = createTempFolder("course-");
   for (const path of [join("exercises", task), join("solutions", task)])
     cpSync(join(root, path), join(course, path), { recursive: true });
-  writeFiles(join(course, "exercises", task), {
+  writeFiles(join(course, "exercises", task), files);
+  return course;
+}
+
+const readExerciseFile = (name: string) => readFileSync(join(root, "exercises", task, name), "utf8");
+
+test("a figure is said to be from the lesson only if the lesson shows it", () => {
+  const lesson = readExerciseFile("README.md").replace(/^!\[.*forgets-what-it-shipped.*/gm, "");
+  const readCaption = (course: string) => /<figcaption>([^:]*)/.exec(writePages(classWithBugs(), course)(debrief))?.[1];
+  expect([root, courseWith({ "README.md": lesson })].map(readCaption)).toEqual(["From the lesson", "A known bug"]);
+});
+
+test("students who break different sentences of a rule are each counted under their own", () => {
+  const citations = [
+    { rules: [1], quote: "The first sentence.", properties: ["no effect twice"] },
+    { rules: [1], quote: "The second sentence.", properties: ["another property"] },
+  ];
+  const exercise = JSON.stringify({ ...JSON.parse(readExerciseFile("exercise.json")), citations });
+  const dir = classWithBugs();
+  for (const [path, contents] of contentsOf(dir))
+    if (path.includes(keyFor("cyd")))
+      writeFiles(dir, { [path]: String(contents).replace("no effect twice", "another property") });
+
+  const read = writePages(dir, courseWith({ "exercise.json": exercise }));
+  for (const { quote } of citations) {
+    expect(read("index.html")).toContain(`<b>1 student</b>\n<h4>Rule 1. ${quote}</h4>`);
+    expect(read(debrief)).toContain(`broken in 1 of 4 submissions</p>\n<h2>${quote}</h2>`);
+  }
+});
+
+test("a lesson without rules is debriefed by requirement, and a picture without a story is shown as it is", () => {
+  const course = courseWith({
     "README.md": "# Mine",
     "exercise.json": JSON.stringify({ id: task, title: "Mine" }),
     "pictures/forgets-what-it-shipped.svg": "<svg><metadata><rdf/></metadata></svg>",

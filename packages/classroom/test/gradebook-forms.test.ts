@@ -9,6 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import iconv from "iconv-lite";
 import { expect, it } from "vitest";
+import { readDownloaded } from "../src/exports/downloaded-table.ts";
 import { returnToCanvas, returnToGradebook, returnToMoodle } from "../src/index.ts";
 import { classToExport, past } from "./class-to-export.ts";
 import { gradebooks } from "./forms/gradebooks.ts";
@@ -160,3 +161,24 @@ it.each(platforms.flatMap((platform) => Object.entries(spellings).map((entry) =>
     expect(fill(original.replace(/.+/, (header) => header.split("|").map(spell).join("|")))).toEqual(fill(original));
   },
 );
+
+const rowsAbove = [
+  "Details||||Values\n",
+  "Course: DS (Fall)|Student\nExported, by hand|today\n||\nName|Scores (all)\n",
+];
+it.each(platforms.flatMap((platform) => [",", ";"].map((separator) => [platform, separator] as const)))(
+  "a %s gradebook with %j is read below other rows, which its upload leaves out",
+  (platform, separator) => {
+    const fill = (above: string) => {
+      const text = above + gradebooks[platform]!.replace(/(?<=\||^)<([^<>|]*)>([^<>|]*)>/gm, "$1");
+      writeFileSync(file, text.replaceAll("|", separator).replaceAll("¦", "|"));
+      return readFileSync(returned[platform]().file, "utf8");
+    };
+    expect(rowsAbove.map(fill)).toEqual([fill(""), fill("")]);
+  },
+);
+
+it("a student's row in a plain list isn't taken for a platform's header", () => {
+  writeFileSync(file, "login,name,role\nalee,Ann Lee (she/her),Student\ns702,Bo Ek,Student\n");
+  expect(readDownloaded(file)).toMatchObject({ header: ["login", "name", "role"], kind: undefined });
+});

@@ -32,16 +32,14 @@ export type DownloadedTable = ReturnType<typeof readDownloaded>;
 type Cells = readonly string[];
 
 /**
- * Reads a table, without the empty rows and the title that spreadsheets add.
+ * Reads a table, without the empty rows and whatever is above its header.
  *
  * @param tell receives a warning if the encoding is a guess
  * @throws Error when the file is missing or isn't a table
  */
 export function readDownloaded(file: string, tell: Log = () => {}) {
   const text = readText(file, tell).replace(separatorLine, "");
-  const [widest] = [",", ";", "\t"].map((separator) => splitRows(text, separator)).sort((a, b) => b.width - a.width);
-  // Moodle also offers colons, but assignment names contain them too, so try them last.
-  const { separator, lines, brokenRow } = widest?.width ? widest : splitRows(text, ":");
+  const { separator, lines, brokenRow } = chooseDialect(text);
   if (brokenRow > 0)
     throw new Error(`${file} is not a valid table: the quotes in row ${brokenRow} do not match; download it again`);
 
@@ -98,6 +96,15 @@ function restoreCanvasHeader(header: string[]): string[] {
   return hasAssignment && isGradebookOf("canvas", restored) ? restored : header;
 }
 
+/** Takes the separator with which a platform's header appears, or else the one that yields the most columns. */
+function chooseDialect(text: string) {
+  const tables = [",", ";", "\t"].map((separator) => splitRows(text, separator)).sort((a, b) => b.width - a.width);
+  // Moodle also offers colons, but assignment names contain them too, so try them last.
+  const colonTable = splitRows(text, ":");
+  const widest = firstOf(tables).width > 0 ? firstOf(tables) : colonTable;
+  return [...tables, colonTable].find(({ isFromPlatform }) => isFromPlatform) ?? widest;
+}
+
 /** Splits a text into rows, preserving each cell's quotes and each line ending. */
 function splitRows(text: string, separator: string) {
   const quotedCell = `"[^"]*(?:""[^"]*)*"(?=[${separator}\\r\\n]|$)`;
@@ -113,14 +120,37 @@ function splitRows(text: string, separator: string) {
 
   const countFilledCells = ({ cells }: (typeof allLines)[0]) =>
     cells.filter((cell) => unquote(cell).trim() !== "").length;
+  const filledLines = allLines.filter((line) => countFilledCells(line) > 0);
+  const platformHeader = findPlatformHeader(filledLines.map(({ cells }) => cells.map(unquote)));
   // A title, which some spreadsheets write above the table, has only one cell.
-  const header = allLines.findIndex((line) => countFilledCells(line) > 1);
-  const lines = allLines.slice(Math.max(0, header)).filter((line) => countFilledCells(line) > 0);
+  const header = platformHeader ?? filledLines.findIndex((line) => countFilledCells(line) > 1);
+  const lines = filledLines.slice(Math.max(0, header));
 
   const hasUnclosedQuote = (cell: string) => /^"(?:[^"]|"")*$/.test(cell) && cell !== '""';
   // Counted from 1, so 0 means that there is none.
   const brokenRow = allLines.findIndex(({ cells }) => cells.some(hasUnclosedQuote)) + 1;
-  return { separator, lines, width: allLines[header]?.cells.length ?? 0, brokenRow };
+  const width = filledLines[header]?.cells.length ?? 0;
+  return { separator, lines, width, brokenRow, isFromPlatform: platformHeader !== undefined };
+}
+
+const maxRowsAboveHeader = 50;
+
+/**
+ * Finds the header of a gradebook or a worksheet, which may be below other rows, such as the names of column groups. No
+ * other row has more titles of columns that identify a student.
+ */
+function findPlatformHeader(rows: readonly string[][]): number | undefined {
+  const headers = rows
+    .slice(0, maxRowsAboveHeader + 1)
+    .map((row) => restoreCanvasHeader(row).map((cell) => cell.trim()));
+  const counts = headers.map((header) => header.filter((column) => isIdentifier(column) || isName(column)).length);
+  const maxCount = Math.max(1, ...counts);
+
+  const line = headers.findIndex(
+    (header, index) =>
+      header.length > 1 && counts[index] === maxCount && detectTableKind([header, ...rows.slice(index + 1)]),
+  );
+  return line < 0 ? undefined : line;
 }
 
 function formatCell(content: string, before: string, separator: string): string {
@@ -198,6 +228,8 @@ export interface Column {
   readonly limit: string | undefined;
   /** The table's decimal separator. */
   readonly decimal: string;
+  /** True if the platform hides the column's cells, even its excuses, and imports no grades into it. */
+  readonly isHidden?: boolean;
   /** True if the platform ignores empty cells, so that an upload can't remove a grade. */
   readonly skipsEmpty?: boolean;
   /** True if the platform ignores a grade above the maximum. */
@@ -243,8 +275,17 @@ function parseAssignments({ rows, header, separator }: DownloadedTable, form: Gr
     const [decimal = separator === ";" ? "," : "."] = cells.flatMap(
       (cell) => /^\d[\d.,]*([.,])\d\d?$/.exec(cell.trim())?.[1] ?? [],
     );
-    return { index, name, title, limit, isOtherForm, decimal };
+    return { index, name, title, limit, isOtherForm, decimal, isHidden: cells.slice(1).some(announcesHiddenScores) };
   });
+}
+
+/**
+ * Until the grades of an anonymous assignment are posted, Canvas writes `N/A` for every student, below "Manual Posting
+ * (scores hidden from instructors)". It translates only the words in parentheses. "Manual Posting" alone hides nothing
+ * [lib/gradebook_exporter.rb of github.com/instructure/canvas-lms].
+ */
+function announcesHiddenScores(cell: string): boolean {
+  return foldTitle(cell).includes("manual posting") && foldTitle(cell) !== "manual posting";
 }
 
 /** Names of grade formats other than points. */

@@ -1,4 +1,4 @@
-/** Finds the students whom the newest Canvas gradebook excuses from a task. */
+/** Finds the students whom Canvas's gradebook excuses from a task. */
 import { type ClassFolder, type ClassSettings, platforms, type Student } from "@workbook/intake/internal";
 import { downloadsOf } from "../store-download.ts";
 import {
@@ -16,10 +16,28 @@ export function listConfiguredColumns({ tasks }: ClassSettings): (readonly [task
   return Object.entries(tasks).flatMap(([task, { column }]) => (column ? [[task, column] as const] : []));
 }
 
-export function listExcused(folder: ClassFolder, settings: ClassSettings, students: readonly Student[]) {
-  const path = downloadsOf(folder).findLast(({ kind }) => kind === "canvas")?.path;
-  if (path === undefined) return [];
+interface Excuse {
+  readonly student: string;
+  readonly task: string;
+  readonly mark: string;
+}
 
+/** A column whose scores are hidden says nothing, so the last gradebook that shows them applies. */
+export function listExcused(folder: ClassFolder, settings: ClassSettings, students: readonly Student[]): Excuse[] {
+  const gradebooks = downloadsOf(folder).filter(({ kind }) => kind === "canvas");
+  const excuses: Excuse[] = [];
+  let openTasks = Object.keys(settings.tasks);
+
+  for (const { path } of gradebooks.reverse()) {
+    const { marks, hiddenTasks } = readExcuses(path, settings, students);
+    excuses.push(...marks.filter(({ task }) => openTasks.includes(task)));
+    openTasks = openTasks.filter((task) => hiddenTasks.includes(task));
+    if (openTasks.length === 0) break;
+  }
+  return excuses;
+}
+
+function readExcuses(path: string, settings: ClassSettings, students: readonly Student[]) {
   try {
     const form = platforms.canvas.gradebook;
     const table = readDownloaded(path, () => {});
@@ -30,8 +48,10 @@ export function listExcused(folder: ClassFolder, settings: ClassSettings, studen
     const cells = rows.flatMap(([row, student]) =>
       columns.map(([task, { index }]) => ({ student, task, mark: row[index]?.trim() ?? "" })),
     );
-    return cells.filter(({ mark }) => excusedMark.test(mark));
+    const hiddenTasks = columns.flatMap(([task, { isHidden }]) => (isHidden ? task : []));
+    const marks = cells.filter(({ task, mark }) => excusedMark.test(mark) && !hiddenTasks.includes(task));
+    return { marks, hiddenTasks };
   } catch {
-    return []; // Filling in the table reports what is wrong with it.
+    return { marks: [], hiddenTasks: [] }; // Filling in the table reports what is wrong with it.
   }
 }

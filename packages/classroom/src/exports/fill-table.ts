@@ -123,6 +123,11 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
       `${file} does not say how many points an assignment has in ${platform}, so points are written on the class's own scale.`,
     );
 
+  for (const { name } of [...columnByTask.values()].filter(({ isHidden }) => isHidden))
+    tell(
+      `${file}: ${platform} hides the scores of ${name}, and imports none for it, until you post its grades. Post them, and download the gradebook again before you upload.`,
+    );
+
   const students = matchStudents(table, data.students, (row) => parsePerson(row, table.header, form));
   const filledTable = { file: `${kind}-gradebook.csv`, ...fillColumns(data, table, columnByTask, students) };
   if (kind !== "canvas" || !options.ownColumnsOnly) return { ...filledTable, bytes: table.bytes(form.reads) };
@@ -217,7 +222,7 @@ function fillColumn(
   column: Column,
   students: ReadonlyMap<string[], string>,
 ): FilledColumn & Pick<FilledTable, "cells"> {
-  const { index, name, limit = "", skipsExtraCredit } = column;
+  const { index, name, limit = "", skipsExtraCredit, isHidden } = column;
   if (limit !== "" && parseNumber(limit) === undefined)
     throw new Error(`${table.file}: ${name} is out of "${limit}", which is not a number; export the gradebook again`);
 
@@ -232,7 +237,8 @@ function fillColumn(
   let written = 0;
   for (const [row, student] of students) {
     const before = row[index] ?? "";
-    let points = excusedMark.test(before.trim()) ? undefined : exportedPoints(getStanding(data, student, task), outOf);
+    const isExcused = !isHidden && excusedMark.test(before.trim());
+    let points = isExcused ? undefined : exportedPoints(getStanding(data, student, task), outOf);
     if (skipsExtraCredit && points !== undefined && points > outOf) {
       capped.push({ student, points, max: outOf });
       points = outOf;
@@ -241,6 +247,9 @@ function fillColumn(
     const after = formatGradeCell(before, points, column);
     row[index] = after;
     if (points !== undefined) written++;
+    // A hidden cell doesn't tell what the platform has.
+    if (isHidden) continue;
+
     const isOurs = points !== undefined && after === before;
     cells.push({ student, task, outOf, isOurs, before: toText(before), after: toText(after) });
 

@@ -1,6 +1,6 @@
 /**
- * Groups a submission's failed requirements by cause: the numbered rule of the lesson that the failing run breaks, or,
- * if no rule is identified, the property that it violates.
+ * Groups a submission's failed requirements by cause: the sentence of the lesson's rules that the failing run breaks,
+ * or, if no rule is identified, the property that it violates.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import { createFeedback, explain, type Lesson } from "@workbook/grading/feedback";
@@ -15,9 +15,11 @@ export interface Cause {
   readonly id: string;
   /** A word or two, for a tab: `Rule 1`. */
   readonly label: string;
-  /** The rule in full. */
+  /** The label with the broken sentence. */
   readonly title: string;
   readonly rules: readonly number[];
+  /** For each of the rules, the sentence that is broken. */
+  readonly sentences: readonly string[];
   /** The first one has the run to show. */
   readonly records: readonly [RequirementRecord, ...RequirementRecord[]];
 }
@@ -43,12 +45,13 @@ export function listCauses(report: Report, records: readonly RequirementRecord[]
 
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
-    const { record, key = `requirement ${record.id}`, label, title, rules = [] } = first;
+    const { record, key = `requirement ${record.id}`, label, title, rules = [], sentences = [] } = first;
     return {
       id: `${task}-${sha256(key, 6)}`,
       label,
       title,
       rules,
+      sentences,
       records: [record, ...others.map(({ record }) => record)],
     };
   });
@@ -58,6 +61,7 @@ interface CauseName extends Pick<Cause, "label" | "title"> {
   /** Absent if only the message tells which failures belong together. */
   readonly key?: string;
   readonly rules?: readonly number[];
+  readonly sentences?: readonly string[];
 }
 
 const loadFailure: CauseName = { key: "load", label: "Doesn't load", title: "The code doesn't load." };
@@ -70,15 +74,15 @@ function nameCause(lesson: Lesson, record: RequirementRecord): CauseName {
     const sorted = rules.toSorted((left, right) => left.number - right.number);
     const numbers = sorted.map(({ number }) => number);
     const label = `Rule ${numbers.join(" or ")}`;
-    return {
-      key: `rules ${numbers}`,
-      label,
-      title: `${label}. ${sorted.map(({ text }) => text).join(" ")}`,
-      rules: numbers,
-    };
+    const sentences = sorted.map(({ text }) => text);
+    const title = `${label}. ${sentences.join(" ")}`;
+    return { key: `rules ${numbers} ${sentences}`, label, title, rules: numbers, sentences };
   }
 
   const property = record.run?.violation?.property;
   if (property === undefined) return { label: record.id, title: `Fails ${record.id}: ${record.title}` };
-  return { key: `property ${property}`, label: record.id, title: guarantee ?? `Violates “${property}”` };
+
+  // A property without a guarantee of its own is worded as its requirement, so it can have several titles.
+  const title = guarantee ?? `Violates “${property}”`;
+  return { key: `property ${property} ${title}`, label: record.id, title };
 }

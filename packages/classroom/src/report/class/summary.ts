@@ -21,6 +21,7 @@ export interface StudentGroup {
 /** The students whose failures have one cause. Its id is that of the cause. */
 export interface Misconception extends StudentGroup {
   readonly rules: readonly number[];
+  readonly sentences: readonly string[];
   readonly records: ReadonlySet<RequirementRecord>;
 }
 
@@ -100,13 +101,14 @@ function findStop({ grade, records }: Standing, steps: Lesson["steps"], report: 
 function findMisconceptions(report: Report, standings: readonly Standing[]): Misconception[] {
   const byId = new Map<string, Misconception & { students: string[]; records: Set<RequirementRecord> }>();
   for (const { student, records: graded } of standings)
-    for (const { id, title, rules, records } of listCauses(report, graded)) {
+    for (const { id, title, rules, sentences, records } of listCauses(report, graded)) {
       if (!records.some(({ status }) => status === "failed")) continue;
 
       const misconception = byId.get(id) ?? {
         id,
         label: title,
         rules,
+        sentences,
         students: [] as string[],
         records: new Set(records),
       };

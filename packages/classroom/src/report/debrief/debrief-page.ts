@@ -4,7 +4,7 @@ import { plural } from "@workbook/harness/internal";
 import { bundleScript, bundleStyle } from "../assets.ts";
 import { renderCodeSpans } from "../markup.ts";
 import { Html, html, renderFile } from "../page.ts";
-import type { Topic } from "./topics.ts";
+import type { Example, Topic } from "./topics.ts";
 
 /** The room for a figure on a screen of 800 by 450 units. At 1280 by 720 pixels, its captions are 24 pixels high. */
 const room = { width: 760, height: 335 };
@@ -36,10 +36,11 @@ function renderTopic({ label, text, count, example }: Topic, total: number): Htm
   const figure = readFigure(example.svg);
   if (!figure) return renderWithPicture(heading, example);
 
+  const source = example.isInLesson ? "From the lesson" : "A known bug";
   const parts = splitFigure(figure);
   const screens = parts.map((part, index) => {
     const position = parts.length > 1 && ` (${index + 1} of ${parts.length})`;
-    return html`<section>${heading}<figure><figcaption>From the lesson:
+    return html`<section>${heading}<figure><figcaption>${source}:
 <cite>${figure.title}</cite>${position}</figcaption>${part}</figure></section>`;
   });
   return html`${screens}`;
@@ -55,9 +56,9 @@ function readFigure(svg: string): Figure | undefined {
 }
 
 /** A picture of a whole run is tall, so it stands beside the rule. */
-function renderWithPicture(heading: Html, { svg, mistake }: NonNullable<Topic["example"]>): Html {
+function renderWithPicture(heading: Html, { svg, mistake }: Example): Html {
   return html`<section class="beside"><div>${heading}<p>The bug in the picture: ${renderCodeSpans(mistake)}</p></div>
-<img alt="A failing run from the lesson" src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}"></section>`;
+<img alt="A failing run of that bug" src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}"></section>`;
 }
 
 /** Cuts a tall figure between its scenes. Each part repeats the lanes' names, and as much of the past as fits. */

@@ -3,12 +3,12 @@
  * Verdicts and runs must stay out, because a student's code writes parts of them.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
 import { findGuarantee, type Lesson } from "@workbook/grading/feedback";
 import { grouped, unique } from "@workbook/intake/internal";
 import { describeLoadFailure } from "../../exports/results-files.ts";
-import type { TaskSummary } from "../class/summary.ts";
+import type { Misconception, TaskSummary } from "../class/summary.ts";
 import { getMaterials } from "../materials.ts";
 import type { Report } from "../page.ts";
 
@@ -19,21 +19,28 @@ export interface Topic {
   /** The number of students who broke it. */
   readonly count: number;
   /** A picture of a known bug that breaks it too. */
-  readonly example?: { readonly mistake: string; readonly svg: string } | undefined;
+  readonly example?: Example | undefined;
+}
+
+export interface Example {
+  readonly mistake: string;
+  readonly svg: string;
+  /** False if only other pages of the course show it. */
+  readonly isInLesson: boolean;
 }
 
 /** As many as fit one screen. */
 const maxTopics = 5;
 
-/** Lists the commonest broken rules, the most common first. */
+/** Lists the commonest broken sentences of the rules, the most common first. */
 export function listTopics(report: Report, { task, standings, misconceptions }: TaskSummary): Topic[] {
   const { lesson } = getMaterials(report, task);
   const loaded = standings.filter(({ records }) => describeLoadFailure(records) === "");
   const failures = loaded.flatMap(({ student, records }) =>
     records.flatMap((record) => {
-      const rules = misconceptions.find((one) => one.records.has(record))?.rules;
-      const name = rules && record.status === "failed" && nameTopic(lesson, rules, record);
-      return name ? { ...name, student, rules, requirement: record.id } : [];
+      const misconception = misconceptions.find((one) => one.records.has(record));
+      const name = misconception && record.status === "failed" && nameTopic(lesson, misconception, record);
+      return name ? { ...name, student, rules: misconception.rules, requirement: record.id } : [];
     }),
   );
 
@@ -55,21 +62,26 @@ function hasRules({ rules, steps, citations = [] }: Lesson): boolean {
   return Object.keys(rules).length > 0 && steps.length + citations.length > 0;
 }
 
-function nameTopic(lesson: Lesson, rules: readonly number[], { run, title, visibility }: RequirementRecord) {
+function nameTopic(lesson: Lesson, { rules, sentences }: Misconception, { run, title, visibility }: RequirementRecord) {
   // An instructor's lesson needn't have rules. The titles are from its test files.
   if (!hasRules(lesson)) return visibility === "public" && { label: "Requirement", text: title };
 
-  const texts = rules.flatMap((number) => lesson.rules[`rule-${number}`]?.replace(/^Rule \d+[.:] /, "") ?? []);
+  const texts = sentences.filter(Boolean).map((sentence) => sentence.replace(/^Rule \d+[.:] /, ""));
   if (texts.length > 0) return { label: `Rule ${rules.join(" or ")}`, text: texts.join(" ") };
 
   const guarantee = findGuarantee(lesson, run?.violation?.property ?? "");
   return typeof guarantee === "string" && { label: "Guarantee", text: guarantee };
 }
 
-/** Of the pictured bugs that break one of the rules, takes the one whose requirement the class failed most often. */
+/**
+ * Of the pictured bugs that break one of the rules, takes the one whose requirement the class failed most often. If
+ * there are several, it prefers one that the lesson shows.
+ */
 function findExample(report: Report, task: string, rules: readonly number[], failedIds: readonly string[]) {
   const { lesson, mutants } = getMaterials(report, task);
   const ruleOf = new Map(lesson.steps.flatMap(({ requirements }) => Object.entries(requirements)));
+
+  const shownPictures = listShownPictures(join(report.root, "exercises", task, "README.md"));
 
   const examples = mutants.flatMap(({ name, mistake, fails, breaks }) => {
     // Without a table of citations, a failure breaks the rule of its requirement.
@@ -80,9 +92,19 @@ function findExample(report: Report, task: string, rules: readonly number[], fai
 
     const names = [name, ...[fails, ...ruleOf.keys()].map((requirement) => `${name}-${requirement}`)];
     const file = names.map((one) => join(report.root, "exercises", task, "pictures", `${one}.svg`)).find(existsSync);
-    return file ? { mistake, file, likeness } : [];
+    return file ? { mistake, file, likeness, isInLesson: shownPictures.includes(basename(file)) } : [];
   });
 
-  const [best] = examples.sort((left, right) => right.likeness - left.likeness);
-  return best && { mistake: best.mistake, svg: readFileSync(best.file, "utf8") };
+  const [best] = examples.sort(
+    (left, right) => right.likeness - left.likeness || Number(right.isInLesson) - Number(left.isInLesson),
+  );
+  return best && { mistake: best.mistake, svg: readFileSync(best.file, "utf8"), isInLesson: best.isInLesson };
+}
+
+/** The names of the files in `pictures/` that a lesson shows as images. */
+function listShownPictures(lessonFile: string): string[] {
+  const text = existsSync(lessonFile) ? readFileSync(lessonFile, "utf8") : "";
+  const prose = text.replace(/<!--.*?-->|^```.*?^```/gms, "");
+  const images = prose.matchAll(/(?:!\[.*?\]\(|<img[^>]*\bsrc=")(?:\.\/)?pictures\/([^\s")]+)/g);
+  return [...images].map(([, name = ""]) => name);
 }

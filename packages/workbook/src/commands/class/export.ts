@@ -17,7 +17,7 @@ import { Command, Option } from "commander";
 import { yellow } from "../../colours.ts";
 import { publishEdits } from "./change.ts";
 import { loadStudentNames, type StudentFormatter } from "./messages.ts";
-import { ageText, canvasPenaltyText } from "./summary.ts";
+import { ageText, canvasPenaltyText, extensionWarning } from "./summary.ts";
 
 export interface FormatOptions {
   readonly format?: string[];
@@ -97,7 +97,11 @@ async function fillPlatformTables(
 
   const tables = [...gradebooks, ...worksheets];
   const penaltyWarning = canvasTable === undefined ? "" : canvasPenaltyText(canvasTable, readClass(dir).gradebook);
-  const texts = [...tables.map((table) => filledTableText(table, studentText)), ...archives.map(feedbackText)];
+  const texts = [
+    ...tables.map((table) => filledTableText(table, studentText)),
+    archives.length > 0 ? await extensionWarning(readClass(dir)) : "",
+    ...archives.map(feedbackText),
+  ];
   return {
     text: [...texts, penaltyWarning].join(""),
     tasks: [...tables.flatMap(({ columns }) => columns), ...archives].map(({ task }) => task),

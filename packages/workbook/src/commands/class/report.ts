@@ -5,6 +5,7 @@ import { plural } from "@workbook/harness/internal";
 import { Command } from "commander";
 import { root } from "../../installation.ts";
 import { changeClass, publishEdits } from "./change.ts";
+import { extensionWarning } from "./summary.ts";
 
 interface Options {
   readonly comment?: string;
@@ -23,13 +24,14 @@ export function reportCommand(): Command {
 }
 
 async function report(dir: string, { comment: cluster, text }: Options): Promise<void> {
-  const { writeReport } = await import("@workbook/classroom");
+  const { readClass, writeReport } = await import("@workbook/classroom");
   if (cluster === undefined && text !== undefined)
     throw new Error("--text needs --comment CLUSTER, the cluster that it is for");
 
   if (cluster === undefined) {
     await publishEdits(dir);
     const file = writeReport(root, resolve(dir));
+    process.stdout.write(await extensionWarning(readClass(resolve(dir))));
     process.stdout.write(`The report is ${file}. Its students/ folder has a page to give to each student.\n`);
     return;
   }

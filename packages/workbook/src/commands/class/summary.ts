@@ -27,10 +27,29 @@ export async function publicationText({ data, empty, report, uploads, problems, 
 
   return [
     `\n${summaryText(data, empty)}\n${bold("Report")}  ${displayPath(report)}\n`,
+    await extensionWarning(data),
     ...uploads.map((upload) => uploadText(upload, data.gradebook)),
     formatLines(...problemTexts, ...(uploads.length + problems.length === 0 ? [advice] : [])),
     await attentionText(look, data),
   ].join("");
+}
+
+/** Goes before any advice to hand out the students' pages, alone or in an archive. */
+export async function extensionWarning(data: ClassData): Promise<string> {
+  const { listOpenExtensions } = await import("@workbook/classroom/internal");
+  const extensions = listOpenExtensions(data).map(({ student, task, due }) => {
+    const name = data.students.find(({ id }) => id === student)?.name;
+    return `  ${withName(student, name)}, ${task}: until ${due.slice(0, 10)}`;
+  });
+  if (extensions.length === 0) return "";
+
+  return yellow(
+    formatLines(
+      "Warning: the students' pages and the feedback archives name hidden requirements, and an extension is still open:",
+      ...extensions,
+      'Hand them out after that, or set "showHiddenRequirements": false in class.json and run npm run class again.',
+    ),
+  );
 }
 
 function uploadText({ file, how, table }: Upload, gradebook: Gradebook): string {
