@@ -1,6 +1,7 @@
 /** Draws a figure as SVG, for any width: its heading, the lanes' names, the scenes, and a legend. */
 import { itemAt } from "@workbook/harness/internal";
 import { element, escaped } from "../printable.ts";
+import { drawPending, overhang } from "./draw-pending.ts";
 import { drawStage } from "./draw-stage.ts";
 import type { Figure } from "./figure.ts";
 import { type Band, type Stage, spreadLanes } from "./geometry.ts";
@@ -12,7 +13,7 @@ import { centered, drawStroke, framePicture, type Picture, type Theme } from "./
 import { drawLines, type Line, measureLine, parseCaption, plainCaption, wrapLine } from "./typeset.ts";
 
 export type { Figure };
-export { plainCaption };
+export { overhang, plainCaption };
 
 export interface FigureOptions {
   /** The figure gets wider only if its lanes' names don't fit. */
@@ -22,6 +23,8 @@ export interface FigureOptions {
   /** Default: beside the lanes, if there is room. */
   readonly captions?: "beside" | "between";
   readonly heading?: boolean;
+  /** Adds a hidden group for each scene but the last, to show while the story is revealed up to that scene. */
+  readonly hasPending?: boolean;
   /** For screen readers. Default: the captions. */
   readonly description?: string;
   /** Embedded as JSON. */
@@ -43,7 +46,10 @@ const faultColors = {
   stuck: { ink: "var(--stuck)", ground: "var(--dawn)" },
 };
 
-/** In a story, all that belongs to a scene is in groups with its index as `data-scene`, so a page can reveal it. */
+/**
+ * In a story, all that belongs to a scene is in groups with its index as `data-scene`, so a page can reveal it. What is
+ * pending at its end, such as messages in flight, has the index as `data-pending`.
+ */
 export function drawFigure(figure: Figure, options: FigureOptions): Picture & { readonly scenes: readonly Band[] } {
   const { stage, width, captions } = divideWidth(figure, options);
   const geometry = arrangeFigure(figure, stage);
@@ -59,14 +65,21 @@ export function drawFigure(figure: Figure, options: FigureOptions): Picture & { 
     return { top, bottom: band.bottom + shift, shift };
   });
   const bands = scenes.map((band, index) => drawScene(figure, index, band, itemAt(captions, index), width));
+  const shiftTo = (scene: number) => `translate(0 ${scenes[scene]?.shift ?? 0})`;
   const pieces = drawStage(figure, geometry, geometry.labels).map(({ markup, scene, revealedIn = scene }) =>
-    element("g", { "data-scene": revealedIn, transform: `translate(0 ${scenes[scene]?.shift ?? 0})` }, markup),
+    element("g", { "data-scene": revealedIn, transform: shiftTo(scene) }, markup),
   );
+  const pending = (options.hasPending ? scenes.slice(0, -1) : []).map((_, index) => {
+    const parts = drawPending(figure, geometry, geometry.labels, index);
+    const groups = parts.map(({ markup, scene }) => element("g", { transform: shiftTo(scene) }, markup));
+    return element("g", { "data-pending": index, display: "none" }, ...groups);
+  });
 
   const endings = drawEndings(figure, stage, scenes.at(-1)?.bottom ?? shift);
   const appendix = options.drawAppendix?.(endings.bottom + 8, width);
   const legend = drawLegend(figure, (appendix ?? endings).bottom, width);
-  const sections = [heading, groups, names, { markup: [...bands, ...pieces].join("") }, endings, appendix, legend];
+  const body = { markup: [...bands, ...pieces, ...pending].join("") };
+  const sections = [heading, groups, names, body, endings, appendix, legend];
   const picture = { markup: sections.map((section) => section?.markup).join(""), width, height: legend.bottom };
   return { ...framePicture(picture, options.theme ?? "auto", drawHead(figure, options)), scenes };
 }

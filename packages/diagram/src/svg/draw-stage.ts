@@ -4,7 +4,7 @@ import { element, formatCoordinate } from "../printable.ts";
 import type { Figure } from "./figure.ts";
 import { type Band, barWidth, type Geometry, type Route, type Spot } from "./geometry.ts";
 import { colourOf, traceWall } from "./look.ts";
-import { findCrossing, type Label, labelHeight, toSegments } from "./place-labels.ts";
+import { findCrossing, findRevealingScene, type Label, labelHeight, toSegments } from "./place-labels.ts";
 import { interpolate, pathData } from "./routes.ts";
 import type { Point } from "./sizes.ts";
 import { arrowHead, drawMark, drawStroke, formatPoint } from "./svg-shapes.ts";
@@ -41,7 +41,7 @@ export function drawStage(figure: Figure, geometry: Geometry, labels: readonly L
     ...labels.map((label) => {
       const scene = bands.slice(1).filter(({ top }) => top <= label.y).length;
       const markup = drawLabel(label, colorOf(label.owner.lane));
-      return { scene, revealedIn: Math.max(scene, label.owner.scene), markup };
+      return { scene, revealedIn: findRevealingScene(label, bands), markup };
     }),
   ];
 }
@@ -80,7 +80,7 @@ function drawSpan({ kind, x, top, bottom }: Geometry["spans"][number], part: Ban
   return drawStroke(d + foot + head, "var(--stuck)", { class: kind });
 }
 
-function drawArrow({ kind, points, receiver: { scene } }: Route, geometry: Geometry, color: string): Piece[] {
+export function drawArrow({ kind, points, receiver: { scene } }: Route, geometry: Geometry, color: string): Piece[] {
   const tip = lastOf(points);
   const head = kind === "lost" ? "" : arrowHead(tip, itemAt(points, points.length - 2), color);
   const group = { class: `message ${kind}`, opacity: kind === "delivered" ? undefined : "0.7" };
@@ -107,7 +107,7 @@ function drawSpot(spot: Spot, color: string): string {
   return stem + drawMark(kind, spot, kind === "failure" ? "var(--bad)" : color);
 }
 
-function drawLabel(label: Label, fill: string): string {
+export function drawLabel(label: Label, fill: string): string {
   const { lines, side, axis, width, height } = label;
   const angle = formatCoordinate((Math.atan2(axis.y, axis.x) * 180) / Math.PI);
   const transform = `translate(${formatPoint(label)}) rotate(${angle})`;

@@ -3,8 +3,17 @@
  * finds none, the marks around it move apart, and all are placed again.
  */
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
-import type { Figure } from "./figure.ts";
-import { barWidth, boxOf, computeGeometry, type Geometry, type Route, type Slack, type Stage } from "./geometry.ts";
+import type { Figure, Span } from "./figure.ts";
+import {
+  type Band,
+  barWidth,
+  boxOf,
+  computeGeometry,
+  type Geometry,
+  type Route,
+  type Slack,
+  type Stage,
+} from "./geometry.ts";
 import { cheapest, distance, interpolate, type Segment } from "./routes.ts";
 import type { Point } from "./sizes.ts";
 import { type Line, measureLine, type Phrase, wrapLine } from "./typeset.ts";
@@ -23,6 +32,8 @@ export interface Label extends Area {
   readonly cost: number;
   /** The lane whose color it has, and the first scene that may show it. */
   readonly owner: { readonly lane: number; readonly scene: number };
+  /** The keys of the messages or the span that it names. */
+  readonly subjects?: readonly string[];
 }
 
 interface Request {
@@ -59,14 +70,47 @@ export function arrangeFigure(figure: Figure, stage: Stage): Geometry & { readon
 
 /** @param isReversed gives the first choice to the labels that otherwise come last */
 function placeLabels({ form, scenes }: Figure, geometry: Geometry, isReversed: boolean) {
+  if (form === "overview" || scenes.length > maxScenes) return { labels: [], crowded: [] };
+
+  const requests = [requestNotes, requestArrowLabels, requestSpanLabels].flatMap((request) => request(geometry));
+  return grantRequests(isReversed ? requests.reverse() : requests, geometry, form);
+}
+
+/** Labels the messages and spans of a story that these labels don't name. */
+export function placeMissingLabels(geometry: Geometry, labels: readonly Label[]): Label[] {
+  const named = new Set(labels.flatMap(({ subjects = [] }) => subjects));
+  const routes = geometry.routes.filter((route) => !named.has(keyOfSend(route)));
+  const spans = geometry.spans.filter((span) => !named.has(keyOfSpan(span)));
+
+  // The marks can't move apart anymore, so a label may have to leave its subject.
+  const requests = [
+    ...requestArrowLabels({ ...geometry, routes }, true),
+    ...requestSpanLabels({ ...geometry, spans }, true),
+  ];
+  const neededRequests = requests.filter(({ isRepeat, candidates }) => !isRepeat && candidates.length > 0);
+  return grantRequests(neededRequests, geometry, "story", labels).labels;
+}
+
+/** A label is revealed with its subject, or with the scene in which it stands if that comes later. */
+export function findRevealingScene({ y, owner }: Label, bands: readonly Band[]): number {
+  return Math.max(owner.scene, bands.slice(1).filter(({ top }) => top <= y).length);
+}
+
+function keyOfSend({ from, label }: Route): string {
+  return `message ${from} ${label}`;
+}
+
+function keyOfSpan({ kind, lane, from, label }: Span): string {
+  return `${kind} ${lane} ${from} ${label}`;
+}
+
+function grantRequests(requests: Request[], geometry: Geometry, form: Figure["form"], placed: readonly Label[] = []) {
   const labels: Label[] = [];
   const crowded: Request[] = [];
-  if (form === "overview" || scenes.length > maxScenes) return { labels, crowded };
-
-  const obstacles = listObstacles(geometry);
-  const requests = [requestNotes, requestArrowLabels, requestSpanLabels].flatMap((request) => request(geometry));
+  const withMargin = (label: Label) => ({ ...label, width: label.width + 10, height: label.height + 2 });
+  const obstacles = [...listObstacles(geometry), ...placed.map(withMargin)];
   const countLanes = (label: Label) => geometry.laneXs.filter((x) => findCrossing(label, x)).length;
-  for (const request of isReversed ? requests.reverse() : requests) {
+  for (const request of requests) {
     const rated = request.candidates.map((label) => ({
       label,
       cost: label.cost + costs.laneCrossed * countLanes(label),
@@ -80,7 +124,7 @@ function placeLabels({ form, scenes }: Figure, geometry: Geometry, isReversed: b
     const label = free ?? cheapest(ranked, (label) => listHits(label).reduce((sum, { height }) => sum + height, 0));
     if (!free) crowded.push(request);
     labels.push(label);
-    obstacles.push({ ...label, width: label.width + 10, height: label.height + 2 });
+    obstacles.push(withMargin(label));
   }
   return { labels, crowded };
 }
@@ -130,7 +174,7 @@ function requestNotes({ spots, routes, width }: Geometry): Request[] {
 }
 
 /** A round has one label: for the same message from one event to several nodes, or from several nodes to one. */
-function requestArrowLabels({ routes }: Geometry): Request[] {
+function requestArrowLabels({ routes }: Geometry, mayDetach = false): Request[] {
   const isSameSend = (route: Route) => (other: Route) => other.from === route.from && other.label === route.label;
   const rounds: Route[][] = [];
   for (const route of routes.filter(({ label }) => label !== "")) {
@@ -150,28 +194,38 @@ function requestArrowLabels({ routes }: Geometry): Request[] {
     candidates: round.flatMap(({ kind, label, points, sender, receiver }) => {
       const shapes = listShapes([{ text: label, style: "label" }], { lane: sender.lane, scene: receiver.scene });
       const penalty = kind === "delivered" && receiver.scene === firstOf(round).receiver.scene ? 0 : costs.straggler;
-      return shapes.flatMap((shape) => toSegments(points).flatMap((segment) => placeAlong(shape, segment, penalty)));
+      const subjects = round.filter((route) => route.receiver.scene <= receiver.scene).map(keyOfSend);
+      return shapes.flatMap((shape) => [
+        ...toSegments(points).flatMap((segment) => placeAlong({ ...shape, subjects }, segment, penalty)),
+        ...(mayDetach ? placeNearTip(shape, lastOf(points)) : []),
+      ]);
     }),
     needs: { above: round.map(({ to }) => to), below: round.map(({ from }) => from) },
   }));
 }
 
-function requestSpanLabels({ spans }: Geometry): Request[] {
+function requestSpanLabels({ spans }: Geometry, mayDetach = false): Request[] {
   const styles = { bar: "note", down: "note", wall: "muted", loop: "repeats" } as const;
-  return spans.flatMap(({ kind, label, lane, x, top, bottom, from, to }) => {
+  return spans.flatMap((span) => {
+    const { kind, label, lane, x, top, bottom, from, to } = span;
     if (label === "") return [];
 
     const neighbors = spans.filter((other) => other.lane === lane && other.top < bottom && top < other.bottom);
     const isBehindBar = (side: number) => neighbors.some((other) => other.x === x + barWidth * side);
     const costOf = (side: number) => (lane === 0 ? side : -side) + (isBehindBar(side) ? costs.behindBar : 0);
-    const ys = Array.from({ length: Math.ceil((bottom - top) / 6) }, (_, step) => top + 4 + 6 * step);
+    const reach = bottom - top + (mayDetach ? 3 * labelHeight : 0);
+    const ys = Array.from({ length: Math.ceil(reach / 6) }, (_, step) => top + 4 + 6 * step);
     const ideal = top + Math.min(34, (bottom - top) / 2);
     const candidates = listShapes([{ text: label, style: styles[kind] }], { lane, scene: 0 }).flatMap((shape) =>
       ys.flatMap((y) =>
         sides.map((side) => placeBeside(shape, { x, y }, 10 * side, Math.abs(y - ideal) / 10 + costOf(side))),
       ),
     );
-    return { candidates, needs: { above: [to ?? from + 1], below: [from] } };
+    const subjects = [keyOfSpan(span)];
+    return {
+      candidates: candidates.map((candidate) => ({ ...candidate, subjects })),
+      needs: { above: [to ?? from + 1], below: [from] },
+    };
   });
 }
 
@@ -212,6 +266,15 @@ function placeAlong(shape: Shape, [from, to]: Segment, penalty: number): Label[]
       return [{ ...along, cost: shape.cost + cost + overhang / 2 + 12 * slope }, beside];
     });
   });
+}
+
+function placeNearTip(shape: Shape, { x, y }: Point): Label[] {
+  const below = shape.height / 2 + 7;
+  return [0, below, below + labelHeight, below + 2 * labelHeight].flatMap((drop) =>
+    [8, 1, -shape.width / 2].flatMap((gap) =>
+      sides.map((side) => placeBeside(shape, { x: x + side * gap, y: y + drop }, side, 2 * costs.detached + drop)),
+    ),
+  );
 }
 
 export function toSegments(points: readonly Point[]): Segment[] {

@@ -1,6 +1,6 @@
 /** What the lecture view can show: a story, a run without one, any other picture, and a "What if?" question. */
 import { type NarratedRun, RunPlayer } from "@workbook/diagram/board";
-import { drawFigure, type Figure, plainCaption } from "@workbook/diagram/internal/figure";
+import { drawFigure, type Figure, overhang, plainCaption } from "@workbook/diagram/internal/figure";
 import { fetchEmbeddedRun } from "../workbench/runs/run-in-picture.ts";
 import { markLaterScenes } from "./scenes.ts";
 
@@ -74,7 +74,7 @@ function createStorySlide(figure: Figure): Omit<Slide, "heading"> {
 function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawing {
   const drawAt = (scale: number) => ({
     scale,
-    ...drawFigure(figure, { width: stage.clientWidth / scale, theme: "page", heading: false }),
+    ...drawFigure(figure, { width: stage.clientWidth / scale, theme: "page", heading: false, hasPending: true }),
   });
   const larger = growthFactors
     .map((factor) => drawAt(minScale * factor))
@@ -86,7 +86,8 @@ function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawin
     <div class="names">${markup}</div>${markup}<div class="now"></div>
   </div>`;
   // As a tooltip, the title would give away the ending.
-  for (const unwanted of stage.querySelectorAll("title, desc, .names :is([data-scene], .legend)")) unwanted.remove();
+  for (const unwanted of stage.querySelectorAll("title, desc, .names :is([data-scene], [data-pending], .legend)"))
+    unwanted.remove();
   for (const svg of stage.querySelectorAll("svg"))
     svg.style.cssText = `width: ${Math.ceil(width * scale)}px; height: ${Math.ceil(height * scale)}px`;
 
@@ -98,7 +99,7 @@ function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawin
       return {
         words: plainCaption(figure.scenes[index]!.caption),
         top: (top - namesHeight) * scale,
-        bottom: (index === scenes.length - 1 ? Math.max(bottom, height - legendMargin) : bottom) * scale,
+        bottom: (index === scenes.length - 1 ? Math.max(bottom, height - legendMargin) : bottom + overhang) * scale,
       };
     },
   };

@@ -35,6 +35,7 @@ it("a clicker reveals scenes and answers without spoilers, and Escape gives the 
 
   const opening = await pressAndRead();
   expect(opening).toContain("p1 votes Yes");
+  expect(opening).toContain("vote yes");
   expect(opening).not.toMatch(/lost|commits|forever|Retransmit/);
   expect(await pressAndRead("PageDown", "Space")).toMatch(/^A lost decision.*forever.*message lost/);
   expect(await findA11yViolations(page)).toEqual([]);
