@@ -71,6 +71,12 @@ it("the first command installs all packages, including dev dependencies, and the
   expect(calls()).toHaveLength(1);
 });
 
+it("the first command adds an exercise that the lock file lacks, which npm ci would reject", async () => {
+  write("exercises/50-own/package.json", "{}");
+  expect(await run()).toMatchObject({ code: 0, stderr: expect.stringContaining("Adding exercises/50-own") });
+  expect(calls()).toEqual([expect.stringMatching(/^install --include=dev /)]);
+});
+
 it("two commands that start together install the packages once", async () => {
   const both = await Promise.all([run(), run()]);
   expect(both.map(({ code, stdout }) => `${code} ${stdout}`)).toEqual(["0 grade,00\n", "0 grade,00\n"]);

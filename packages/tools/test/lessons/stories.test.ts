@@ -2,7 +2,9 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitDecision } from "@workbook/diagram/internal/test/support/runs";
+import { writeFiles } from "@workbook/test-kit";
 import { expect, it } from "vitest";
+import { Project } from "../../src/check/rule.ts";
 import { checkLessons, writeLessons } from "../../src/lessons/lessons.ts";
 import { buildStoryFigure } from "../../src/lessons/stories/story-figure.ts";
 import { parseStoryboard } from "../../src/lessons/stories/storyboard.ts";
@@ -78,4 +80,14 @@ it("names the scene if any of its events has changed, and doesn't draw the story
 it("reports a story whose name is misspelled", async () => {
   const results = await writeLessons(workbookWithStory("count-twice"), options);
   expect(results.at(-1)?.detail).toMatch(/no picture is called "count-twice".*counts-twice/);
+});
+
+it("neither checks nor removes the backups that an update has left", async () => {
+  const root = workbookWithStory("counts-twice");
+  const backups = { "README.mine.md": "<!-- unknown: x --><!-- /unknown -->", [`${pictures}/states.svg.mine-2`]: "" };
+  await writeLessons(writeFiles(root, backups), options);
+
+  expect(await checkLessons(root, options)).toEqual([expect.objectContaining({ ok: true })]);
+  expect(new Project(root).matching(/\.mine/)).toEqual([]);
+  expect(Object.keys(backups).filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
