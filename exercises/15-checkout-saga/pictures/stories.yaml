@@ -118,12 +118,12 @@ forgets-a-refusal:
   title: A rejected request succeeds the second time
   scenes:
     0 customer starts: >
-      **Order 1 gets the last book.** Order 2's `reserve` is delayed.
+      **Order 1 gets the last book.** The network duplicates order 2's `reserve`, and delays both copies.
     10 releasing: >
-      **Order 2 is rejected** when a duplicate of its request arrives. Meanwhile order 1 has failed, and its `release`
+      **Order 2 is rejected** when the first copy arrives. Meanwhile order 1 has failed, and its `release`
       is in flight.
     15 releases the book: >
-      **The book comes back,** and the delayed request takes it, for an order that's already canceled. Nobody will
+      **The book comes back,** and the duplicate takes it, for an order that's already canceled. Nobody will
       release it.
   notes:
     12: out of stock

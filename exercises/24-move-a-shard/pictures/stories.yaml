@@ -130,7 +130,7 @@ thaws-after-a-lookup:
     0 ann starts: >
       **The source is frozen,** and the mover's swap is in flight.
     11 a's “x” timer fires early: >
-      **The source hears that it's still the owner.** Right after that lookup, the swap succeeds.
+      **The directory replies that the source is still the owner.** Right after that lookup, the swap succeeds.
     14 a receives the route to a at epoch: >
       **It unfreezes, and takes a deposit,** which is deleted along with its rows.
   lanes: [ann, a, directory, mover]
