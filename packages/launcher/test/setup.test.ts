@@ -72,7 +72,7 @@ it("the first command installs all packages, including dev dependencies, and the
 });
 
 it("the first command adds an exercise that the lock file lacks, which npm ci would reject", async () => {
-  write("exercises/50-own/package.json", "{}");
+  write("exercises/50-own/package.json", JSON.stringify({ name: "@workbook/50-own" }));
   expect(await run()).toMatchObject({ code: 0, stderr: expect.stringContaining("Adding exercises/50-own") });
   expect(calls()).toEqual([expect.stringMatching(/^install --include=dev /)]);
 });
