@@ -6,12 +6,15 @@
  */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readLesson } from "@workbook/grading/course";
+import { explain } from "@workbook/grading/feedback";
+import type { Trace } from "@workbook/harness";
 import { contentsOf } from "@workbook/intake";
 import { createTempFolder, writeFiles } from "@workbook/test-kit";
 import { expect, test } from "vitest";
 import { writeReport } from "../src/index.ts";
 import { classWithBugs } from "./class-with-bugs.ts";
-import { keyFor, task } from "./graded-class.ts";
+import { keyFor, record, task } from "./graded-class.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const debrief = `debrief/${task}.html`;
@@ -80,6 +83,15 @@ test("students who break different sentences of a rule are each counted under th
     expect(read("index.html")).toContain(`<b>1 student</b>\n<h4>Rule 1. ${quote}</h4>`);
     expect(read(debrief)).toContain(`broken in 1 of 4 submissions</p>\n<h2>${quote}</h2>`);
   }
+});
+
+test.each([
+  ["an ack of every decision", /^A participant acknowledges/],
+  ["an ack of every participant at the coordinator", /The coordinator retransmits/],
+])("in two-phase commit, a run without %j breaks the sentence of the node at fault", (property, sentence) => {
+  const run = { nodes: [], messages: [], steps: [], violation: { property, sentence: "" } } as unknown as Trace;
+  const { rules } = explain(readLesson(root, "01-two-phase-commit"), record({ status: "failed", run }));
+  expect(rules).toEqual([{ number: 6, text: expect.stringMatching(sentence) }]);
 });
 
 test("a lesson without rules is debriefed by requirement, and a picture without a story is shown as it is", () => {
