@@ -32,7 +32,8 @@ import {
 import { expect } from "vitest";
 import { eagerParticipant, fickleParticipant, twoFacedCoordinator, twoPhaseCommit } from "#given/cluster.ts";
 import { keepsItsPromise } from "./kept-promise.ts";
-import { anyLosses, commitProperties, pairsOfFaults, withALoss } from "./properties.ts";
+import { ignoresLateVotes } from "./late-votes.ts";
+import { anyLosses, commitProperties, everyRule, pairsOfFaults, withALoss } from "./properties.ts";
 
 requirement(
   "if all participants vote Yes and nothing fails, every node commits",
@@ -83,6 +84,14 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // p1 is a provided participant here. A duplicate of its Yes can arrive after it has acknowledged the decision.
+    const withDuplicate = await explore(twoPhaseCommit({ votes: allYes(1), stubborn: true }), {
+      network: "multiset",
+      faults: { ...none, duplicates: 1 },
+      always: [ignoresLateVotes],
+    });
+    expect(withDuplicate).toHold();
   },
 );
 
@@ -163,6 +172,14 @@ requirement(
       sometimes: [everybody(sometimes, "commit"), everybody(sometimes, "abort")],
     });
     expect(withLostVotes).toHold();
+
+    // A participant whose Yes was merely slow is in doubt, so the coordinator has to tell it about the abort.
+    const withSlowVote = await explore(twoPhaseCommit({ votes: allYes(1) }), {
+      network: "multiset",
+      faults: { ...none, timeouts: 1 },
+      eventually: [everybodyDecides(eventually)],
+    });
+    expect(withSlowVote).toHold();
   },
 );
 
@@ -183,6 +200,12 @@ requirement(
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();
+    }
+
+    // `everyRule` adds that participants acknowledge every decision, and that the coordinator stops after the last ack.
+    for (const votes of assignmentsUpTo(2)) {
+      const faults = { ...none, drops: 1 };
+      expect(await explore(twoPhaseCommit({ votes }), { network: "multiset", faults, ...everyRule(votes) })).toHold();
     }
   },
 );
