@@ -17,7 +17,7 @@ import { none, sometimes } from "@workbook/harness";
 import { effect } from "@workbook/properties";
 import { expect } from "vitest";
 import { observedTrip, trip } from "#given/cluster.ts";
-import { failsAt, flights, patterns, patternsUpTo, smooth } from "#given/patterns.ts";
+import { failsAt, flights, type Pattern, patterns, patternsUpTo, smooth } from "#given/patterns.ts";
 import {
   checkEndlessFailures,
   checkSlowReplies,
@@ -27,8 +27,9 @@ import {
   outcomeFor,
   statusProperties,
   stubborn,
+  type TripProperties,
 } from "./properties.ts";
-import { expectedOutcome, guaranteeOf, outcomeIs } from "./trip-properties.ts";
+import { expectedOutcome, guaranteeOf, outcomeIs, turnsBackInPublic, undoesItsOwnResult } from "./trip-properties.ts";
 
 requirement(
   "if every step succeeds, the saga returns the results in order",
@@ -41,12 +42,12 @@ requirement(
   },
   async ({ explore }) => {
     for (const pattern of [...[1, 2, 3, 4, 5].map((steps) => smooth(steps)), smooth(3, flights)]) {
-      const { guarantee, end } = guaranteeOf(pattern);
+      const { guarantee, announced, end } = guaranteeOf(pattern);
       const outcome = outcomeIs(expectedOutcome(pattern));
       const result = await explore(trip({ ...pattern, manner: "says" }), {
         network: "multiset",
         faults: none,
-        always: [guarantee, outcome.always],
+        always: [guarantee, outcome.always, announced],
         sometimes: [end],
         eventually: [outcome.eventually],
       });
@@ -54,6 +55,16 @@ requirement(
     }
   },
 );
+
+/** The saga shows `compensating`, passes each compensation its own step's result, and returns the right outcome. */
+function goesBackAndReports(pattern: Pattern): TripProperties {
+  const { guarantee, ends } = guaranteeOf(pattern);
+  const outcome = outcomeIs(expectedOutcome(pattern));
+  return {
+    always: [guarantee, undoesItsOwnResult, turnsBackInPublic, outcome.always],
+    eventually: [ends, outcome.eventually],
+  };
+}
 
 requirement(
   "if step k fails, steps k−1 down to 1 are compensated in that order, once each",
@@ -68,7 +79,7 @@ requirement(
     const trips = [1, 2, 3, 4].flatMap((steps) =>
       Array.from({ length: steps }, (_, index) => failsAt(index + 1, steps)),
     );
-    await checkTrips(tools, [...trips, failsAt(3, 3, flights)], "says", goesBack);
+    await checkTrips(tools, [...trips, failsAt(3, 3, flights)], "says", goesBackAndReports);
     await checkTrips(tools, [failsAt(2, 2)], "returns-null", goesBack);
   },
 );
