@@ -1,12 +1,13 @@
 /**
  * The clusters for this exercise: your coordinator and participants together, or one of them with a node that asks or
- * replies late.
+ * replies late, or not at all.
  */
 import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
 import { LateAnswerer, LateInquirer } from "./late-inquirer.ts";
 import type { Vote } from "./messages.ts";
+import { QuietVoter } from "./quiet-voter.ts";
 
 const coordinator =
   (participants: readonly NodeId[]): NodeFactory =>
@@ -38,6 +39,12 @@ export const coordinatorRecovery = defineCluster(
     };
   },
 );
+
+/** Your coordinator. p1 votes Yes once, or never votes. */
+export const quietParticipant = defineCluster("quiet-participant", ({ votes }: { votes: "once" | "never" }) => ({
+  nodes: { coordinator: coordinator(["p1"]), p1: (ctx) => new QuietVoter(ctx, votes === "once") },
+  inFlightCap: 24,
+}));
 
 /** Your coordinator. p1 votes Yes, acknowledges the decision, and later asks for it anyway. */
 export const lateInquiry = defineCluster("late-inquiry", (_: Record<string, never>) => ({

@@ -18,6 +18,7 @@ import {
   allYes,
   assignmentsUpTo,
   commitPoint,
+  constantVote,
   effect,
   endsItsDuty,
   everybody,
@@ -37,7 +38,8 @@ import {
   type YesOrNo,
 } from "@workbook/properties";
 import { expect } from "vitest";
-import { coordinatorRecovery, lateAnswer, lateInquiry } from "#given/cluster.ts";
+import { coordinatorRecovery, lateAnswer, lateInquiry, quietParticipant } from "#given/cluster.ts";
+import { unloggedAbortStands } from "./empty-log.ts";
 import { awaitedAcksAreSent, endOfEveryCommit } from "./end-of-every-commit.ts";
 import { acks, anyLosses, commitProperties, crash, crashAndLoss, names, oneOrTwo, restarting } from "./properties.ts";
 
@@ -47,7 +49,7 @@ const crashOfTheCoordinator = { ...none, crashes: { coordinator: 1 }, restarts: 
 const someoneVotesNo = sometimes("a No vote", votesCast, ({ no }) => no.length > 0);
 
 requirement(
-  "if nothing fails, the votes determine the decision",
+  "the votes determine the decision, and a missing vote counts as a No",
   { id: "AC4", points: 5, concept: "atomic commit", hint: "what-you-have" },
   async ({ explore }) => {
     for (const votes of assignmentsUpTo(3)) {
@@ -58,6 +60,17 @@ requirement(
         always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits],
         sometimes: [everybody(sometimes, unanimous ? "commit" : "abort"), ...(unanimous ? [] : [someoneVotesNo])],
         eventually: [everybodyDecides(eventually)],
+      });
+      expect(result).toHold();
+    }
+
+    // p1 is a provided participant. Its vote never comes, or it may come after your coordinator has timed out.
+    for (const votes of ["never", "once"] as const) {
+      const result = await explore(quietParticipant({ votes }), {
+        network: "multiset",
+        faults: { ...none, timeouts: 1 },
+        always: [finality, ...(votes === "never" ? [nobodyCommits] : [])],
+        eventually: [everybodyDecides(eventually, ["coordinator"])],
       });
       expect(result).toHold();
     }
@@ -109,6 +122,14 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // This participant doesn't vote a second time, so only the log can tell a restarted coordinator that it committed.
+    const withoutSecondVote = await explore(quietParticipant({ votes: "once" }), {
+      network: "multiset",
+      faults: crashOfTheCoordinator,
+      always: [finality],
+    });
+    expect(withoutSecondVote).toHold();
   },
 );
 
@@ -147,6 +168,14 @@ requirement(
         expect(result).toHold();
       }
     }
+
+    // A duplicate `prepare` asks the participant to vote again, before or after its crash.
+    const askedAgain = await explore(coordinatorRecovery({ votes: allYes(1) }), {
+      network: "multiset",
+      faults: { ...crashOfAParticipant, duplicates: 1 },
+      always: [constantVote],
+    });
+    expect(askedAgain).toHold();
   },
 );
 
@@ -181,6 +210,14 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // The coordinator times out, and its abort overtakes its `prepare`, which arrives after p1 has restarted.
+    const withLatePrepare = await explore(coordinatorRecovery({ votes: allYes(1) }), {
+      network: "multiset",
+      faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 }, timeouts: 1 },
+      always: [unloggedAbortStands],
+    });
+    expect(withLatePrepare).toHold();
   },
 );
 
@@ -253,6 +290,17 @@ async function checkDuplicatesAfterEnd({ explore }: RequirementTools): Promise<v
   }
 }
 
+/** A participant that restarts after its ack must still know the decision, because the coordinator may not. */
+async function checkBothRestart({ explore }: RequirementTools): Promise<void> {
+  const both = { coordinator: 1, p1: 1 };
+  const result = await explore(coordinatorRecovery({ votes: allYes(1) }), {
+    network: "multiset",
+    faults: { ...none, crashes: both, restarts: both },
+    always: [agreement, finality],
+  });
+  expect(result).toHold();
+}
+
 /** A provided participant asks for the decision after it has acknowledged it. Your coordinator must still reply. */
 async function checkLateInquiry({ explore }: RequirementTools): Promise<void> {
   for (const faults of [restarting, { ...restarting, drops: 1, duplicates: 1 }]) {
@@ -292,6 +340,7 @@ requirement(
   async (tools) => {
     await checkEndRecord(tools);
     await checkDuplicatesAfterEnd(tools);
+    await checkBothRestart(tools);
     await checkLateInquiry(tools);
     await checkLateAnswer(tools);
   },
