@@ -59,6 +59,31 @@ export const onePreCommitEach = always("one pre-commit each", preCommits, ({ twi
   };
 });
 
+/** The number of aborts that the coordinator has sent to p1. */
+const abortsToP1: Monitor<number> = {
+  name: "aborts",
+  watches: ["send"],
+  initial: () => 0,
+  observe: (count, event) => {
+    const isAbortToP1 = event.kind === "send" && event.to === "p1" && is(event.message, { type: "abort" });
+    return isAbortToP1 ? Math.min(count + 1, 3) : count;
+  },
+};
+
+/**
+ * The coordinator doesn't start the abort over for each No. We tolerate a second `abort`, such as a reply to a late
+ * vote, because that doesn't make the number of messages grow with the square of the participants.
+ */
+export const abortsOnce = always("one round of aborts", abortsToP1, (count) => {
+  if (count < 3) return undefined;
+
+  return {
+    code: "abort-repeated",
+    sentence: "coordinator sends p1 a third abort, but each participant gets only one message per round",
+    subjects: ["coordinator"],
+  };
+});
+
 /** Checked in every run without a crash: no decision waits for a timer, and no message follows the third round. */
 export function withoutFailure(votes: readonly unknown[]) {
   return [

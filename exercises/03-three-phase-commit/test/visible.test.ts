@@ -16,6 +16,7 @@ import {
   everybody,
   everybodyDecides,
   everybodyUpDecides,
+  fallsSilent,
   finality,
   mixtures,
   nobodyAborts,
@@ -28,7 +29,7 @@ import {
 } from "@workbook/properties";
 import { expect } from "vitest";
 import { silentCoordinator, threePhaseCommit } from "#given/cluster.ts";
-import { names, outcomes, synchronous, withoutFailure } from "./properties.ts";
+import { abortsOnce, names, onePreCommitEach, outcomes, synchronous, withoutFailure } from "./properties.ts";
 import { toldByTheCoordinator } from "./told-by-the-coordinator.ts";
 
 requirement(
@@ -68,6 +69,10 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // Only the first No ends the transaction. The other two arrive after the decision.
+    const allNo = threePhaseCommit({ votes: ["no", "no", "no"] });
+    expect(await explore(allNo, { network: "multiset", faults: none, always: [abortsOnce] })).toHold();
   },
 );
 
@@ -99,6 +104,15 @@ requirement(
       });
       expect(silent).toHold();
     }
+
+    // After a No, the coordinator may crash before it sends its abort.
+    const withANo = await explore(threePhaseCommit({ votes: ["yes", "no"] }), {
+      ...synchronous,
+      faults: { ...none, crashes: { coordinator: 1 } },
+      always: [agreement, finality, nobodyCommits],
+      eventually: [everybodyUpDecides(eventually)],
+    });
+    expect(withANo).toHold();
   },
 );
 
@@ -150,6 +164,15 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // After a timeout, the coordinator still has to send its decision to the participant that's left.
+    const withSurvivor = await explore(threePhaseCommit({ votes: allYes(2) }), {
+      ...synchronous,
+      faults: { ...none, crashes: { p2: 1 } },
+      always: [onePreCommitEach, fallsSilent()],
+      eventually: [toldByTheCoordinator],
+    });
+    expect(withSurvivor).toHold();
   },
 );
 
@@ -169,7 +192,7 @@ requirement(
     const unanimous = await explore(threePhaseCommit({ votes: ["yes", "yes"] }), {
       network: "multiset",
       faults: none,
-      sometimes: [somebody(sometimes, "commit")],
+      eventually: [somebody(eventually, "commit")],
     });
     expect(unanimous).toHold();
 
