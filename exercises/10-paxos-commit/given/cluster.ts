@@ -4,8 +4,8 @@ import { Acceptor } from "#submission/acceptor.ts";
 import { Leader } from "#submission/leader.ts";
 import { ResourceManager } from "#submission/resource-manager.ts";
 import type { Members } from "./members.ts";
-import type { Ballot, Value } from "./messages.ts";
-import { LostNode, ScriptedAcceptor } from "./scripted.ts";
+import type { Ballot, Phase1a, Phase2a, Value } from "./messages.ts";
+import { LostNode, ScriptedAcceptor, ScriptedSender } from "./scripted.ts";
 
 /** The parameters of a cluster. They are plain data, so that a replay token can hold them. */
 type ClusterParams = {
@@ -82,4 +82,26 @@ export const takeover = defineCluster("takeover", ({ values, ballots }: Accepted
     },
     inFlightCap: 64,
   };
+});
+
+/** The message that each scripted node sends to the acceptor in `oneAcceptor`. */
+const fixedMessages = {
+  rm1: { type: "phase2a", ballot: 0, values: { rm1: "prepared" } },
+  l1: { type: "phase1a", ballot: 1 },
+  l2: { type: "phase2a", ballot: 2, values: { rm1: "aborted" } },
+  l3: { type: "phase1a", ballot: 3 },
+} satisfies Record<NodeId, Phase1a | Phase2a>;
+
+/** Your acceptor a1 gets one fixed message from each of the `senders`. All other nodes are down. */
+export const oneAcceptor = defineCluster("one-acceptor", ({ senders }: { senders: (keyof typeof fixedMessages)[] }) => {
+  const acceptors = ["a1", "a2", "a3"];
+  const leaderOf = ["l0", "l1", "l2", "l3"];
+  const members: Members = { resourceManagers: ["rm1"], acceptors, active: acceptors, leaderOf };
+
+  const nodes: Record<NodeId, NodeFactory> = {};
+  for (const id of ["rm1", "a1", ...leaderOf]) nodes[id] = () => new LostNode();
+  for (const id of senders) nodes[id] = (ctx) => new ScriptedSender(ctx, "a1", fixedMessages[id]);
+  nodes["a1"] = (ctx) => new Acceptor(ctx, members);
+
+  return { nodes, inFlightCap: 64 };
 });

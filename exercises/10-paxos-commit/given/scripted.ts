@@ -1,5 +1,5 @@
-/** Scripted nodes: acceptors that remember earlier ballots, and nodes that are down. */
-import type { Context } from "@workbook/harness";
+/** Scripted nodes: acceptors that remember earlier ballots, nodes that are down, and senders of one message. */
+import type { Context, NodeId } from "@workbook/harness";
 import type { Accepted, Ballot, Phase1a, Phase1b, Phase2a, Phase2b, Values } from "./messages.ts";
 
 /**
@@ -39,6 +39,25 @@ export class ScriptedAcceptor {
 /** A node that is permanently down. */
 export class LostNode {
   onStart(): void {}
+
+  onMessage(): void {}
+}
+
+/** Sends one fixed message to one node, and ignores the replies. */
+export class ScriptedSender {
+  readonly ctx: Context<Phase1a | Phase2a>;
+  readonly to: NodeId;
+  readonly message: Phase1a | Phase2a;
+
+  constructor(ctx: Context<Phase1a | Phase2a>, to: NodeId, message: Phase1a | Phase2a) {
+    this.ctx = ctx;
+    this.to = to;
+    this.message = message;
+  }
+
+  onStart(): void {
+    this.ctx.send(this.to, this.message);
+  }
 
   onMessage(): void {}
 }

@@ -29,8 +29,10 @@ interface Ballots {
 
 type Message = Phase1b | Phase2a | Phase2b;
 
-/** @param acceptors the number of acceptors */
-function followBallots(acceptors: number): Monitor<Ballots> {
+/** Whether the promises for a ballot allow its leader to propose this value. */
+type ProposalRule = (value: Value, instance: NodeId, reports: readonly Phase1b["accepted"][]) => boolean;
+
+function followBallots(mayPropose: ProposalRule): Monitor<Ballots> {
   return {
     name: "ballots",
     watches: ["send"],
@@ -39,7 +41,7 @@ function followBallots(acceptors: number): Monitor<Ballots> {
       if (event.kind !== "send" || state.broken !== undefined) return state;
 
       const message = event.message as unknown as Message;
-      if (message.type === "phase2a") return afterProposal(state, event.node, message, acceptors / 2);
+      if (message.type === "phase2a") return afterProposal(state, event.node, message, mayPropose);
       if (message.type === "phase1b") return afterPromise(state, event.node, message);
       return message.type === "phase2b" ? afterAcceptance(state, event.node, message) : state;
     },
@@ -51,7 +53,7 @@ function withViolation(state: Ballots, node: NodeId, code: string, sentence: str
 }
 
 /** Rules 3 and 5: a ballot proposes only one value per instance, and the promises must allow that value. */
-function afterProposal(state: Ballots, node: NodeId, { ballot, values }: Phase2a, half: number): Ballots {
+function afterProposal(state: Ballots, node: NodeId, { ballot, values }: Phase2a, mayPropose: ProposalRule): Ballots {
   const reports = Object.values(state.reports[ballot] ?? {});
   const startsPhase2 = ballot > 0 && !hasProposal(state, ballot);
 
@@ -66,7 +68,7 @@ function afterProposal(state: Ballots, node: NodeId, { ballot, values }: Phase2a
       const sentence = `${description}, and ${before} was proposed in the same ballot`;
       return withViolation(state, node, "two-values-in-a-ballot", sentence);
     }
-    if (startsPhase2 && !isAllowed(value, instance, reports, half)) {
+    if (startsPhase2 && !mayPropose(value, instance, reports)) {
       const sentence = `${description}, and no majority of the acceptors has made promises that allow this`;
       return withViolation(state, node, "value-not-allowed", sentence);
     }
@@ -162,8 +164,16 @@ const monitors = new Map<number, Monitor<Ballots>>();
 
 /** The nodes follow rules 3 to 5 in every ballot. */
 export function ballotsAreRight(acceptors: number): Always {
-  const monitor = monitors.get(acceptors) ?? followBallots(acceptors);
+  const mayPropose: ProposalRule = (value, instance, reports) => isAllowed(value, instance, reports, acceptors / 2);
+  const monitor = monitors.get(acceptors) ?? followBallots(mayPropose);
   monitors.set(acceptors, monitor);
+  return toInvariant(monitor);
+}
+
+/** The same rules for acceptors alone, among scripted leaders whose proposals are taken on trust. */
+export const acceptorsAreRight: Always = toInvariant(followBallots(() => true));
+
+function toInvariant(monitor: Monitor<Ballots>): Always {
   // `lasting` says that a violation never goes away, so a long run needs only one check, at its end.
   return lasting(always("the rules of the ballots", monitor, ({ broken }) => broken));
 }

@@ -50,7 +50,7 @@ export function twoPhaseCommitCost(n: number, placement: Placement): Counted {
 }
 
 /** Ends the run before any timer fires: the lesson allows no timer this short. */
-const beforeAnyTimer = { faultsMs: 0, healingMs: 99 };
+export const beforeAnyTimer = { faultsMs: 0, healingMs: 99 };
 
 /**
  * Commits once without a fault, and compares the cost with the accepted ones. A run that exceeds them all becomes the

@@ -17,6 +17,7 @@ import {
   commitIsChosen,
   everybody,
   everybodyDecides,
+  everyRequestAnswered,
   finality,
   forcesBeforeItTells,
   nobodyAborts,
@@ -25,16 +26,19 @@ import {
   oneValueChosen,
   somebody,
 } from "@workbook/properties";
-import { calm, uniform } from "@workbook/simulator";
+import { calm, constant, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { paxosCommit, takeover } from "#given/cluster.ts";
+import { oneAcceptor, paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
-import { fasterPaxosCommitCost, measure, paxosCommitCost, twoPhaseCommitCost } from "./costs.ts";
-import { decidesWhatItAnnounces } from "./leaders.ts";
+import { acceptorsAreRight, ballotsAreRight } from "./ballots.ts";
+import { beforeAnyTimer, fasterPaxosCommitCost, measure, paxosCommitCost, twoPhaseCommitCost } from "./costs.ts";
+import { ballotsRise, decidesWhatItAnnounces } from "./leaders.ts";
 import { consistent, namesOf, outcomes, twoLeaders, both as twoPrepared } from "./properties.ts";
+import { asksInEveryBallot, keepsTimingOut, proposesOnly, startsOwnBallots } from "./takeovers.ts";
 
 /** 2f+1, for the clusters with f = 1. */
 const acceptorCount = 3;
+const acceptors = ["a1", "a2", "a3"];
 
 const voteCombinations: readonly (readonly Value[])[] = [
   ["prepared"],
@@ -55,9 +59,15 @@ requirement(
   "without a failure, the transaction commits if all resource managers are prepared, and aborts otherwise",
   { id: "AC4", points: 5, concept: "atomic commit", mutant: "free-leader-proposes-prepared", hint: "the-happy-path" },
   async ({ explore, simulate }) => {
-    for (const votes of voteCombinations) {
+    const setups = [
+      ...voteCombinations.map((votes) => ({ votes, active: 2 })),
+      // All three acceptors get the vote, but a majority is enough.
+      { votes: ["prepared"] as readonly Value[], active: 3, lost: ["a1"] },
+    ];
+    for (const { votes, ...acceptorSetup } of setups) {
       const unanimous = !votes.includes("aborted");
-      const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0"], active: 2 }), {
+      const cluster = paxosCommit({ votes, f: 1, ballots: ["l0"], ...acceptorSetup });
+      const result = await explore(cluster, {
         network: "multiset",
         faults: none,
         always: [
@@ -65,11 +75,19 @@ requirement(
           finality,
           unanimous ? nobodyAborts : nobodyCommits,
           commitIsChosen(namesOf(votes), acceptorCount),
+          forcesBeforeItTells([...namesOf(votes), ...acceptors]),
         ],
         sometimes: [everybody(sometimes, unanimous ? "commit" : "abort", namesOf(votes))],
         eventually: [everybodyDecides(eventually, namesOf(votes)), decidesWhatItAnnounces("l0")],
       });
       expect(result).toHold();
+
+      // A stalled commit runs into the `todo` of a later step's timer. Without timers, the run shows where it stalls.
+      if (result.todos.length > 0) {
+        const timerless = { seeds: 1, latency: constant(1), faults: calm, ...beforeAnyTimer };
+        const goals = [everybodyDecides(eventually, namesOf(votes))];
+        expect(await simulate(cluster, { ...timerless, eventually: goals })).toHold();
+      }
     }
 
     for (const votes of severalAborted) {
@@ -161,8 +179,31 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    await checkSecondTakeover(explore);
   },
 );
+
+/** A leader's second ballot needs its own promises, and gets its own proposal. No promises disagree in these runs. */
+async function checkSecondTakeover(explore: RequirementTools["explore"]): Promise<void> {
+  const votes = ["prepared"] as const;
+  const ballots = ["l0", "l0", "l0"];
+
+  const withLatePromises = await explore(paxosCommit({ votes, f: 1, ballots, lost: ["rm1", "a3"] }), {
+    network: "forgetless",
+    faults: { ...none, timeouts: { l0: 2 } },
+    always: [ballotsAreRight(acceptorCount)],
+  });
+  expect(withLatePromises).toHold();
+
+  const withLostReports = await explore(paxosCommit({ votes, f: 0, ballots }), {
+    network: "multiset",
+    faults: { ...none, drops: { "a1->l0": 2 } },
+    always: consistent(votes, 1),
+    eventually: [everybodyDecides(eventually, namesOf(votes))],
+  });
+  expect(withLostReports).toHold();
+}
 
 requirement(
   "a chosen value stays chosen in later ballots, whether one leader starts them or two take turns",
@@ -190,8 +231,24 @@ requirement(
     }
 
     await checkMajorityPerBallot(tools);
+    await checkHighestBallotWins(tools);
   },
 );
+
+/** Two scripted acceptors have chosen a value, and the third still has the other one, from a lower ballot. */
+async function checkHighestBallotWins({ explore }: RequirementTools): Promise<void> {
+  for (const { chosen, values, ballots } of [
+    { chosen: "prepared", values: ["prepared", "aborted", "prepared"], ballots: [11, 2, 11] },
+    { chosen: "aborted", values: ["aborted", "prepared", "aborted"], ballots: [1, 0, 1] },
+  ] as const) {
+    const result = await explore(takeover({ values, ballots }), {
+      network: "multiset",
+      faults: none,
+      always: [proposesOnly(chosen)],
+    });
+    expect(result).toHold();
+  }
+}
 
 /**
  * Your leaders take over with three scripted acceptors, two of which accepted the same value, but in different ballots.
@@ -214,9 +271,11 @@ async function checkMajorityPerBallot({ explore }: RequirementTools): Promise<vo
 }
 
 requirement(
-  "resource managers and acceptors force their logs before they send",
+  "leaders start new ballots, acceptors keep their promises, and a crash erases neither",
   { id: "forces-first", points: 10, concept: "acceptors", mutant: "answers-before-it-forces", hint: "what-to-force" },
   async ({ explore }) => {
+    await checkUnansweredLeader(explore);
+
     for (const { votes, earlyTimeouts } of [
       { votes: ["prepared"], earlyTimeouts: 1 },
       { votes: ["prepared", "prepared"], earlyTimeouts: 0 },
@@ -226,7 +285,7 @@ requirement(
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0", "l1"], active: 2 }), {
         network: "forgetless",
         faults: { ...none, timeouts: { l1: earlyTimeouts } },
-        always: [forcesBeforeItTells([...names, "a1", "a2", "a3"])],
+        always: [forcesBeforeItTells([...names, ...acceptors])],
         sometimes: [
           everybody(sometimes, votes[0] === "aborted" ? "abort" : "commit", names),
           ...(earlyTimeouts > 0 ? [everybody(sometimes, "abort", names)] : []),
@@ -234,8 +293,56 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    await checkOneAcceptor(explore);
   },
 );
+
+/** All acceptors are down, so l0 times out again and again. It may start ballots 2 and 4. */
+async function checkUnansweredLeader(explore: RequirementTools["explore"]): Promise<void> {
+  const ballots = ["l0", "l1", "l0", "l1", "l0"];
+  const ownBallots = [2, 4];
+  const cluster = paxosCommit({ votes: ["prepared"], f: 1, ballots, active: 2, lost: [...acceptors, "l1"] });
+
+  const withoutCrash = await explore(cluster, {
+    network: "multiset",
+    faults: none,
+    always: [startsOwnBallots(ballots)],
+    // It times out once for each ballot, once with no ballot left, and then again.
+    eventually: [asksInEveryBallot("l0", ownBallots, acceptors), keepsTimingOut("l0", ownBallots.length + 2)],
+  });
+  expect(withoutCrash).toHold();
+
+  const withCrash = await explore(cluster, {
+    network: "forgetless",
+    faults: { ...none, crashes: { l0: 1 }, restarts: { l0: 1 }, timeouts: { l0: 3 } },
+    always: [startsOwnBallots(ballots), ballotsRise],
+  });
+  expect(withCrash).toHold();
+}
+
+/** Your acceptor gets a vote, a proposal in ballot 2, and requests to promise ballots 1 and 3, in any order. */
+async function checkOneAcceptor(explore: RequirementTools["explore"]): Promise<void> {
+  const inAnyOrder = await explore(oneAcceptor({ senders: ["rm1", "l1", "l2", "l3"] }), {
+    network: "forgetless",
+    faults: { ...none, crashes: { a1: 1 }, restarts: { a1: 1 } },
+    always: [acceptorsAreRight],
+  });
+  expect(inAnyOrder).toHold();
+
+  // It repeats a promise, and it accepts in a ballot that it hasn't promised.
+  for (const { sender, request, answer, duplicates } of [
+    { sender: "l1", request: "phase1a", answer: "phase1b", duplicates: 1 },
+    { sender: "l2", request: "phase2a", answer: "phase2b", duplicates: 0 },
+  ] as const) {
+    const result = await explore(oneAcceptor({ senders: [sender] }), {
+      network: "multiset",
+      faults: { ...none, duplicates },
+      eventually: [everyRequestAnswered({ node: "a1", request, answer })],
+    });
+    expect(result).toHold();
+  }
+}
 
 requirement(
   "once crashed nodes are back and no more messages are lost, every resource manager decides",
@@ -257,8 +364,30 @@ requirement(
     }
 
     await checkRepeatedLosses(explore);
+    await checkWhoIsRetried(explore);
   },
 );
+
+/** Every waiting node retries, and its retries go to the spare acceptor too. */
+async function checkWhoIsRetried(explore: RequirementTools["explore"]): Promise<void> {
+  for (const { faults, ...setup } of [
+    // No leader can take over, so only the resource manager can get its vote to a3.
+    { votes: ["prepared"], f: 1, ballots: ["l0"], lost: ["a1"], faults: {} },
+    // An acceptor may promise l1's last ballot and then crash.
+    { votes: ["prepared"], f: 1, ballots: twoLeaders, lost: ["l0"], faults: { crashes: { a2: 1 } } },
+    // rm2 may miss both `prepare` and the outcome.
+    { votes: twoPrepared, f: 0, ballots: ["l0", "l0"], faults: { drops: { "l0->rm2": 2 } } },
+  ] as const) {
+    const { votes, f } = setup;
+    const result = await explore(paxosCommit({ ...setup, active: f + 1 }), {
+      network: "multiset",
+      faults: { ...none, ...faults },
+      always: consistent(votes, 2 * f + 1),
+      eventually: [everybodyDecides(eventually, namesOf(votes))],
+    });
+    expect(result).toHold();
+  }
+}
 
 /** A retry can be lost too, any number of times. Catches a resource manager or a leader that retries only once. */
 async function checkRepeatedLosses(explore: RequirementTools["explore"]): Promise<void> {
