@@ -7,7 +7,7 @@ import { Participant } from "#submission/participant.ts";
 import { Examinee } from "./examinee.ts";
 import type { State, Vote } from "./messages.ts";
 import type { Quorums } from "./quorums.ts";
-import { ScriptedCoordinator, ScriptedParticipant, Shown, Unreachable } from "./scripted.ts";
+import { AbortingParticipant, ScriptedCoordinator, ScriptedParticipant, Shown, Unreachable } from "./scripted.ts";
 
 export { cautiousThreePhaseCommit, textbookThreePhaseCommit } from "@workbook/protocols";
 
@@ -81,6 +81,23 @@ export const side = defineCluster(
     };
   },
 );
+
+/** The scripted coordinator asks your p1 to back a commit, and the scripted p2 asks it to back an abort. */
+export const contested = defineCluster("contested", (quorums: { commit: number; abort: number }) => {
+  // A design that only broadcasts states needs no handler for `preAbort`.
+  const handlesPreAbort = "onPreAbort" in Participant.prototype || "onMessage" in Participant.prototype;
+  const request = handlesPreAbort
+    ? ({ type: "preAbort" } as const)
+    : ({ type: "stateReply", state: "preAborted" } as const);
+
+  const nodes: Record<NodeId, NodeFactory> = {
+    coordinator: (ctx) => new ScriptedCoordinator(ctx, "p1", "preCommitted"),
+    p1: (ctx) => new Participant(ctx, "yes", "coordinator", ["p1", "p2", "p3"], quorums),
+    p2: (ctx) => new AbortingParticipant(ctx, "p1", request),
+    p3: () => new Unreachable(),
+  };
+  return { nodes, inFlightCap: 64 };
+});
 
 /** Participants that only show their states. */
 export const states = defineCluster("states", ({ states: shown }: { states: State[] }, name) => ({

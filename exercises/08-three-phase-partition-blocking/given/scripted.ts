@@ -3,7 +3,7 @@
  * state.
  */
 import type { Context, NodeId } from "@workbook/harness";
-import type { Abort, CanCommit, PreCommit, State, StateReply, ToParticipant, Vote } from "./messages.ts";
+import type { Abort, CanCommit, PreAbort, PreCommit, State, StateReply, ToParticipant, Vote } from "./messages.ts";
 
 /** Brings one participant into the state `until`. Then it either goes silent, or aborts and says so when asked. */
 export class ScriptedCoordinator {
@@ -95,6 +95,25 @@ export class Shown {
 
   onStart(): void {
     this.ctx.emit(this.state);
+  }
+
+  onMessage(): void {}
+}
+
+/** Has started an abort: it sends one fixed message to your participant, and ignores the replies. */
+export class AbortingParticipant {
+  readonly ctx: Context<PreAbort | StateReply>;
+  readonly to: NodeId;
+  readonly message: PreAbort | StateReply;
+
+  constructor(ctx: Context<PreAbort | StateReply>, to: NodeId, message: PreAbort | StateReply) {
+    this.ctx = ctx;
+    this.to = to;
+    this.message = message;
+  }
+
+  onStart(): void {
+    this.ctx.send(this.to, this.message);
   }
 
   onMessage(): void {}

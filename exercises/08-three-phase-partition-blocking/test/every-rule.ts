@@ -55,6 +55,24 @@ export const abortsAtItsNo: Always = always(
     },
 );
 
+const preCommitSender: Monitor<NodeId | null> = {
+  name: "first sender of a pre-commit",
+  watches: ["send"],
+  initial: () => null,
+  observe: (sender, event) => {
+    const sendsPreCommit = event.kind === "send" && is(event.message, { type: "preCommit" });
+    return sender ?? (sendsPreCommit ? event.node : null);
+  },
+};
+
+/** For runs in which some participant's vote is No. A pre-commit would claim that all have voted Yes. */
+export const nobodyPreCommits: Always = always("a pre-commit needs every Yes", preCommitSender, (sender) => {
+  if (sender === null) return undefined;
+
+  const sentence = `${sender} sends a pre-commit, although not every participant has voted Yes`;
+  return { code: "pre-commit-without-every-yes", sentence, subjects: [sender] };
+});
+
 interface AbortTriggers {
   /** Participants that have voted Yes. */
   readonly bound: readonly NodeId[];

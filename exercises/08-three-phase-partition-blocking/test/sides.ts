@@ -60,6 +60,17 @@ export const sides: readonly Side[] = [
   { own: "uncertain", others: ["unreachable"], aborted: true, outcome: "abort", commit: 2, abort: 2 },
 ];
 
+/** Sides of two or three participants. Each needs another part of the termination protocol. */
+export const smallSides: readonly Side[] = [
+  { own: "uncertain", others: ["uncertain", "unreachable"], commit: 2, abort: 2, outcome: "abort" },
+  { own: "uncertain", others: ["preCommitted", "unreachable"], commit: 2, abort: 2, outcome: "commit" },
+  { own: "preCommitted", others: ["uncertain", "unreachable"], commit: 2, abort: 2, outcome: "commit" },
+  { own: "preCommitted", others: ["preAborted", "unreachable"], commit: 2, abort: 2, outcome: "wait" },
+  // Your participant is a quorum by itself.
+  { own: "uncertain", others: ["unreachable"], commit: 2, abort: 1, outcome: "abort" },
+  { own: "preCommitted", others: ["unreachable"], commit: 1, abort: 2, outcome: "commit" },
+];
+
 /** The only other participant is pre-aborted. Yours may pre-abort too, and then get the delayed `preCommit`. */
 export const besideAReadyOne = { own: "preCommitted", others: ["preAborted"], commit: 1, abort: 2 } as const;
 

@@ -26,14 +26,16 @@ import {
   nobodyCommits,
   type YesOrNo,
 } from "@workbook/properties";
+import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
-import { analysis, quorumCommit } from "#given/cluster.ts";
+import { analysis, contested, quorumCommit, side } from "#given/cluster.ts";
 import type { Quorums } from "#given/quorums.ts";
-import { abortsAtItsNo } from "./every-rule.ts";
+import { abortsAtItsNo, nobodyPreCommits } from "./every-rule.ts";
 import { classifyOf } from "./judge-classify.ts";
 import { blockedOf, splitBrainOf } from "./judge-witnesses.ts";
 import { checkLongFaults } from "./outlast.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
+import { smallSides } from "./sides.ts";
 
 /** The quorums of most searches with three participants. */
 const majorities = { commit: 2, abort: 2 };
@@ -46,11 +48,14 @@ const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")]
  */
 const bound = { states: 2_000_000 };
 
+/** One failure-free run, which ends before the shortest timeout that the lesson allows. */
+const beforeAnyTimer = { seeds: 1, latency: constant(1), faults: calm, faultsMs: 0, healingMs: 149 };
+
 requirement(
   "one partition, with no early timeout, splits the decision of three-phase commit",
   { id: "split-brain", points: 10, concept: "split brain", mutant: "splits-by-haste", hint: "two-silences" },
   async ({ examine }) => {
-    expect(await examine(analysis({}), splitBrainOf(2))).toHold();
+    for (const participants of [2, 1, 3]) expect(await examine(analysis({}), splitBrainOf(participants))).toHold();
   },
 );
 
@@ -58,7 +63,7 @@ requirement(
   "after one partition before the pre-commit, no node can ever decide",
   { id: "blocked", points: 10, concept: "network partition", mutant: "parts-too-early", hint: "nobody-knows" },
   async ({ examine }) => {
-    for (const participants of [2, 3]) expect(await examine(analysis({}), blockedOf(participants))).toHold();
+    for (const participants of [2, 3, 1]) expect(await examine(analysis({}), blockedOf(participants))).toHold();
   },
 );
 
@@ -67,16 +72,25 @@ requirement(
   { id: "quorum-rule", points: 10, concept: "quorums", mutant: "could-is-enough", hint: "count-the-votes" },
   async ({ examine }) => {
     expect(await examine(analysis({}), classifyOf(3, majorities))).toHold();
+
+    for (const quorums of [
+      { commit: 1, abort: 3 },
+      { commit: 3, abort: 1 },
+      { commit: 3, abort: 3 },
+    ])
+      expect(await examine(analysis({}), classifyOf(3, quorums))).toHold();
   },
 );
 
 requirement(
   "when nothing fails, the transaction commits if all vote Yes, and aborts after one No",
   { id: "AC4", points: 5, concept: "three-phase commit", mutant: "takes-a-no-for-an-answer", hint: "ready-first" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore, simulate } = tools;
     for (const votes of assignments(2)) {
       const unanimous = !votes.includes("no");
-      const result = await explore(quorumCommit({ votes, commit: 2, abort: 1 }), {
+      const cluster = quorumCommit({ votes, commit: 2, abort: 1 });
+      const result = await explore(cluster, {
         network: "multiset",
         faults: none,
         always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits, abortsAtItsNo],
@@ -84,25 +98,56 @@ requirement(
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();
+
+      // A stalled commit runs into the `todo` of a later step's timer. Without timers, the run shows where it stalls.
+      if (result.todos.length > 0)
+        expect(await simulate(cluster, { ...beforeAnyTimer, eventually: [everybodyDecides(eventually)] })).toHold();
     }
 
     // With Va = 1, a participant can abort on its own. It mustn't start to before its timer fires, even if it has heard
     // of only one pre-commit so far.
-    for (const quorums of [majorities, { commit: 3, abort: 1 }]) {
+    for (const { quorums, alsoAfterANo } of [
+      { quorums: majorities, alsoAfterANo: [] },
+      // No commit can get this quorum after a No, so only the pre-commit itself shows a mistake.
+      { quorums: { commit: 3, abort: 1 }, alsoAfterANo: [nobodyPreCommits] },
+    ]) {
       for (const votes of assignments(3)) {
         const unanimous = !votes.includes("no");
         const result = await explore(quorumCommit({ votes, ...quorums }), {
           network: "forgetless",
           symmetry: true,
           faults: none,
-          always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits],
+          always: [
+            agreement,
+            finality,
+            ...(unanimous ? [nobodyAborts, quorumIsReady(quorums)] : [nobodyCommits, ...alsoAfterANo]),
+          ],
           sometimes: [everybody(sometimes, unanimous ? "commit" : "abort")],
         });
         expect(result).toHold();
       }
     }
+
+    await checkAskedForBoth(tools);
   },
 );
+
+/** p1 votes Yes, and is then asked to back both outcomes, in either order. Neither can get its quorum. */
+async function checkAskedForBoth({ play }: RequirementTools): Promise<void> {
+  const everyone = { commit: 3, abort: 3 };
+  const voting = [
+    { do: "deliver", from: "coordinator", to: "p1" },
+    { do: "deliver", from: "p1", to: "coordinator", type: "vote" },
+  ] as const;
+
+  for (const senders of [
+    ["coordinator", "p2"],
+    ["p2", "coordinator"],
+  ]) {
+    const requests = senders.map((from) => ({ do: "deliver", from, to: "p1" }) as const);
+    expect(await play(contested(everyone), [...voting, ...requests], { always: [quorumIsReady(everyone)] })).toHold();
+  }
+}
 
 interface EarlyTimeoutSearch extends Quorums {
   readonly participants: number;
@@ -128,7 +173,7 @@ const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
 ];
 
 requirement(
-  "all decisions agree despite early timeouts and delayed, duplicated or lost messages",
+  "a side with a quorum decides, and all decisions agree despite early timeouts and an unreliable network",
   { id: "AC1", points: 15, concept: "split brain", mutant: "no-pre-abort", hint: "ready-first" },
   async ({ explore }) => {
     for (const { participants, timeouts, skipsQuorumCheck, ...quorums } of earlyTimeoutSearches) {
@@ -152,8 +197,48 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    await checkTermination(explore);
   },
 );
+
+/** The coordinator goes silent, and no message between the participants that can reach each other is lost. */
+async function checkTermination(explore: RequirementTools["explore"]): Promise<void> {
+  for (const { outcome, ...partition } of smallSides) {
+    const properties =
+      outcome === "wait"
+        ? { always: [quorumIsReady(partition)] }
+        : { always: [agreement], eventually: [everybody(eventually, outcome, ["p1"])] };
+    expect(await explore(side(partition), { network: "multiset", faults: none, ...properties })).toHold();
+  }
+
+  for (const { participants, faults, deciders } of [
+    // An abort needs both participants, so each depends on the other's replies.
+    { participants: 2, faults: { crashes: { coordinator: 1 } }, deciders: ["p1", "p2"] },
+    // The only participant may never be asked for its vote.
+    { participants: 1, faults: { drops: { "coordinator->p1": 1 } }, deciders: ["p1"] },
+  ]) {
+    const quorums = { commit: 1, abort: participants };
+    const result = await explore(quorumCommit({ votes: allYes(participants), ...quorums }), {
+      network: "multiset",
+      faults: { ...none, ...faults },
+      always: [agreement, finality, quorumIsReady(quorums)],
+      eventually: [everybodyDecides(eventually, deciders)],
+    });
+    expect(result).toHold();
+  }
+}
+
+/** The only participant restarts. It has to decide, even if it crashed between logging a decision and reporting it. */
+async function checkRestartedDecides({ explore }: RequirementTools): Promise<void> {
+  const result = await explore(quorumCommit({ votes: allYes(1), commit: 1, abort: 1 }), {
+    network: "multiset",
+    faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } },
+    always: [agreement, finality],
+    eventually: [everybodyDecides(eventually, ["p1"])],
+  });
+  expect(result).toHold();
+}
 
 /** A participant whose vote is No crashes, before or after it is asked. */
 async function checkCrashOfNoVoter({ explore }: RequirementTools): Promise<void> {
@@ -193,6 +278,7 @@ requirement(
     }
 
     await checkCrashOfNoVoter(tools);
+    await checkRestartedDecides(tools);
 
     // With three participants, any node may crash, even one that your code picks as the leader by its name. Nodes crash
     // only between handlers here (`crashCuts`). A crash between two sends looks the same as losing the second message,
