@@ -8,6 +8,7 @@ import {
   ScriptedCoordinator,
   ScriptedLeader,
   ScriptedParticipant,
+  ScriptedVoter,
   SequentialCoordinator,
 } from "./scripted.ts";
 
@@ -59,6 +60,16 @@ export const termination = defineCluster(
     };
   },
 );
+
+/** Your coordinator with two scripted participants, which vote Yes. */
+export const scriptedVoters = defineCluster("scripted-voters", (_: Record<string, never>) => ({
+  nodes: {
+    coordinator: (ctx) => new Coordinator(ctx, ["p1", "p2"]),
+    p1: (ctx) => new ScriptedVoter(ctx, "uncertain"),
+    p2: (ctx) => new ScriptedVoter(ctx, "uncertain"),
+  },
+  inFlightCap: 64,
+}));
 
 /** Your participant p2 follows the scripted leader p1, because the coordinator goes silent once it has the vote. */
 export const follower = defineCluster("follower", (_: Record<string, never>) => ({

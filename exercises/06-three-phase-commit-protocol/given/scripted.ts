@@ -179,3 +179,13 @@ export class ScriptedLeader {
     this.ctx.send(this.follower, { type: "doCommit" });
   }
 }
+
+/** A scripted participant that votes Yes. It has no log and no timer, so it leaves everything to the coordinator. */
+export class ScriptedVoter extends ScriptedParticipant {
+  declare readonly ctx: Context<StateReply | Ack | Vote>;
+
+  override onMessage(from: NodeId, message: ToParticipant): void {
+    if (message.type !== "canCommit") super.onMessage(from, message);
+    else if (this.state === "uncertain") this.ctx.send(from, { type: "vote", vote: "yes" });
+  }
+}

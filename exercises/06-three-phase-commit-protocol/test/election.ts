@@ -21,7 +21,8 @@ interface Election {
   readonly broken?: Diagnosis;
 }
 
-const election: Monitor<Election> = {
+/** @param ignoredCode the code of a violation that doesn't count */
+const followElection = (ignoredCode?: string): Monitor<Election> => ({
   name: "election",
   watches: ["crash", "deliver", "send", "decide"],
   initial: (nodes) => ({ nodes: nodes.map((id) => [id, id === "coordinator" ? "uncertain" : "initial"]), over: false }),
@@ -30,7 +31,7 @@ const election: Monitor<Election> = {
     if (progress === undefined) return state;
 
     const broken = describeViolation(state, event, progress);
-    if (broken) return { ...state, broken };
+    if (broken && broken.code !== ignoredCode) return { ...state, broken };
 
     const over = state.over || findOutcome(event) !== undefined;
     const next = event.kind === "decide" ? undefined : nextProgress(event, progress);
@@ -45,7 +46,9 @@ const election: Monitor<Election> = {
     });
     return { nodes, over };
   },
-};
+});
+
+const election = followElection();
 
 /** The outcome that an event makes known, if any. */
 function findOutcome(event: Observed): "commit" | "abort" | undefined {
@@ -108,6 +111,13 @@ function describeViolation({ nodes, over }: Election, event: Observed, progress:
  * Only the lowest active node leads. It commits only when no active node is uncertain. A recovering node never replies.
  */
 export const electionRules: Always = always("election", election, ({ broken }) => broken);
+
+/** The same rules before step 4, so a leader may still commit without a round of pre-commits. */
+export const lowestNodeLeads: Always = always(
+  "election",
+  followElection("participant-commits-early"),
+  ({ broken }) => broken,
+);
 
 /** The same rules with a coordinator that goes silent without crashing. */
 export const electionWithoutCoordinator: Always = always<Election>(

@@ -6,7 +6,7 @@
  * `stableInTime` requires a node to force its Yes and its decision to the log before it acts on them.
  */
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { always, eventually, type Monitor, type NodeId, none, sometimes } from "@workbook/harness";
+import { always, type Cluster, eventually, type Monitor, type NodeId, none, sometimes } from "@workbook/harness";
 import {
   agreement,
   allYes,
@@ -22,16 +22,19 @@ import {
   messagesSent,
   nobodyAborts,
   nobodyCommits,
+  preCommitSettles,
   preCommitsFirst,
   threeRounds,
   totalFailure,
 } from "@workbook/properties";
+import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
-import { follower, oneAfterAnother, termination, threePhaseCommit } from "#given/cluster.ts";
+import { follower, oneAfterAnother, scriptedVoters, termination, threePhaseCommit } from "#given/cluster.ts";
 import { abortsAtOnce } from "./aborts-at-once.ts";
 import { adoptsTheDecision } from "./adopts-the-decision.ts";
 import { asksNoMore } from "./asks-no-more.ts";
-import { electionRules } from "./election.ts";
+import { electionRules, lowestNodeLeads } from "./election.ts";
+import { noYesAfterAbort } from "./no-yes-after-abort.ts";
 import {
   answersEveryQuestion,
   bound,
@@ -47,6 +50,15 @@ import { stableInTime } from "./stable-in-time.ts";
 
 const names = (votes: readonly unknown[]) => votes.map((_, index) => `p${index + 1}`);
 
+/**
+ * Before step 3, a transaction that stalls runs into the `todo` of a participant's timer. This run shows where it
+ * stalls, because it ends before the shortest timeout that the lesson allows.
+ */
+async function checkWithoutTimers({ simulate }: RequirementTools, cluster: Cluster): Promise<void> {
+  const beforeAnyTimer = { seeds: 1, latency: constant(1), faults: calm, faultsMs: 0, healingMs: 49 };
+  expect(await simulate(cluster, { ...beforeAnyTimer, eventually: [everybodyDecides(eventually)] })).toHold();
+}
+
 requirement(
   "when all vote Yes and nothing fails, the transaction commits in three rounds of 2N messages",
   {
@@ -56,7 +68,8 @@ requirement(
     mutant: "acknowledges-no-commit",
     hint: "three-rounds",
   },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     for (const votes of [1, 2, 3].map(allYes)) {
       const result = await explore(threePhaseCommit({ votes }), {
         network,
@@ -66,23 +79,43 @@ requirement(
         eventually: [everybodyDecides(eventually), messagesSent(eventually, 6 * votes.length)],
       });
       expect(result).toHold();
+      if (result.todos.length > 0) await checkWithoutTimers(tools, threePhaseCommit({ votes }));
     }
+
+    // The coordinator decides even if p2's vote or its ack never comes.
+    const withCrash = await explore(scriptedVoters({}), {
+      network,
+      faults: { ...none, crashes: { p2: 1 } },
+      always: [agreement, finality, preCommitSettles],
+      eventually: [everybodyUpDecides(eventually)],
+    });
+    expect(withCrash).toHold();
   },
 );
 
 requirement(
   "when one participant votes No, the transaction aborts within 4N messages",
   { id: "AC3", points: 10, concept: "CanCommit", mutant: "no-voter-waits-in-silence", hint: "three-rounds" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     for (const votes of assignmentsUpTo(3).filter((assignment) => assignment.includes("no"))) {
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: none,
-        always: [agreement, finality, nobodyCommits, stableInTime, abortsAtOnce, messagesAtMost(4 * votes.length)],
+        always: [
+          agreement,
+          finality,
+          nobodyCommits,
+          stableInTime,
+          abortsAtOnce,
+          noYesAfterAbort,
+          messagesAtMost(4 * votes.length),
+        ],
         sometimes: [everybody(sometimes, "abort")],
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();
+      if (result.todos.length > 0) await checkWithoutTimers(tools, threePhaseCommit({ votes }));
     }
   },
 );
@@ -115,6 +148,15 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // p2 may crash too. Then p1 can time out while the coordinator is still up, and get a reply before it crashes.
+    const withReplies = await explore(threePhaseCommit({ votes: allYes(2) }), {
+      network,
+      faults: { ...none, crashes: { coordinator: 1, p2: 1 } },
+      always: [agreement, finality, lowestNodeLeads],
+      eventually: [everybodyUpDecides(eventually)],
+    });
+    expect(withReplies).toHold();
   },
 );
 
@@ -162,6 +204,15 @@ requirement(
       eventually: [everybodyDecides(eventually, ["p1", "p2"])],
     });
     expect(asFollower).toHold();
+
+    // The coordinator crashes, and so does p1, which leads after it.
+    const withNextLeader = await explore(threePhaseCommit({ votes: allYes(2) }), {
+      network,
+      faults: { ...none, crashes: { coordinator: 1, p1: 1 } },
+      always: [agreement, finality, stableInTime, electionRules],
+      eventually: [everybodyUpDecides(eventually)],
+    });
+    expect(withNextLeader).toHold();
   },
 );
 
@@ -217,6 +268,14 @@ requirement(
       eventually: [everybodyDecides(eventually)],
     });
     expect(late).toHold();
+
+    // The other node may stay down, so the restarted one has only its log to go on.
+    const fromTheLog = await explore(threePhaseCommit({ votes: ["yes"] }), {
+      network,
+      faults: { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: 1 },
+      eventually: [whoIsFreeAborts, stillKnows("coordinator"), stillKnows("p1")],
+    });
+    expect(fromTheLog).toHold();
   },
 );
 
