@@ -11,6 +11,7 @@
 import { requirement } from "@workbook/grading";
 import {
   cooperativeTwoPhaseCommit,
+  fickleThreePhaseCommit,
   hastyThreePhaseCommit,
   preAbortTwoPhaseCommit,
   threePhaseCommit,
@@ -18,7 +19,13 @@ import {
 } from "@workbook/protocols";
 import { expect } from "vitest";
 import { analysis } from "#given/cluster.ts";
-import { twiceAskedThreePhaseCommit } from "#given/small-protocols.ts";
+import {
+  delegatedThreePhaseCommit,
+  forwardingTwoPhaseCommit,
+  patientTwoPhaseCommit,
+  sequentialTwoPhaseCommit,
+  twiceAskedThreePhaseCommit,
+} from "#given/small-protocols.ts";
 import { blockingPointsOf } from "./judge-blocking-points.ts";
 import { concurrencySetsOf, theoremOn } from "./judge-concurrency.ts";
 import { witnessOf } from "./judge-witness.ts";
@@ -27,7 +34,7 @@ import { witnessOf } from "./judge-witness.ts";
 const yourFunctions = analysis({});
 
 requirement(
-  "one coordinator crash blocks two participants in two-phase commit, and none in three-phase commit",
+  "one coordinator crash blocks all participants in two-phase commit, and none in three-phase commit",
   {
     id: "witness",
     points: 20,
@@ -36,7 +43,7 @@ requirement(
     hint: "all-in-doubt",
   },
   async ({ examine }) => {
-    expect(await examine(yourFunctions, witnessOf(2))).toHold();
+    for (const participants of [2, 5]) expect(await examine(yourFunctions, witnessOf(participants))).toHold();
   },
 );
 
@@ -51,6 +58,10 @@ requirement(
   },
   async ({ examine }) => {
     expect(await examine(yourFunctions, blockingPointsOf(twoPhaseCommit, 2))).toHold();
+
+    // Here a decision can be several steps away, or lie on only one of the ways to continue.
+    for (const protocol of [cooperativeTwoPhaseCommit, patientTwoPhaseCommit, forwardingTwoPhaseCommit])
+      expect(await examine(yourFunctions, blockingPointsOf(protocol, 2))).toHold();
   },
 );
 
@@ -83,6 +94,9 @@ requirement(
     // pre-commit.
     const protocols = [twoPhaseCommit, cooperativeTwoPhaseCommit, threePhaseCommit, twiceAskedThreePhaseCommit];
     for (const protocol of protocols) expect(await examine(yourFunctions, theoremOn(protocol))).toHold();
+
+    // A participant may still reject the pre-commit here, which violates the first condition alone.
+    expect(await examine(yourFunctions, theoremOn(fickleThreePhaseCommit))).toHold();
   },
 );
 
@@ -99,6 +113,10 @@ requirement(
     // The first protocol has its extra round before an abort instead of a commit. The second commits right after the
     // votes.
     for (const protocol of [preAbortTwoPhaseCommit, hastyThreePhaseCommit])
+      expect(await examine(yourFunctions, theoremOn(protocol))).toHold();
+
+    // The coordinator's local states and decisions count too.
+    for (const protocol of [sequentialTwoPhaseCommit, delegatedThreePhaseCommit])
       expect(await examine(yourFunctions, theoremOn(protocol))).toHold();
   },
 );
