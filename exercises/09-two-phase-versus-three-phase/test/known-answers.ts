@@ -1,6 +1,6 @@
 /** Questions with their known answers. */
 import type { Samples, Summary } from "#given/samples.ts";
-import type { Recommendation } from "#given/situations.ts";
+import type { Recommendation, Situation } from "#given/situations.ts";
 
 /** Twelve latencies, of three seeds. */
 export const smallSample: Samples = {
@@ -18,6 +18,20 @@ export const smallSummary: Summary = {
   p99Ms: 224,
   perSecond: 100,
   spreadMs: { lowest: 14, highest: 20 },
+};
+
+/** Seeds of different sizes, with so many latencies that p99 isn't the highest. */
+export const unevenSample: Samples = {
+  latenciesMs: [[500, 5], Array<number>(97).fill(10), [100, 425]],
+  concurrency: 3,
+};
+
+/** Their summary. */
+export const unevenSummary: Summary = {
+  medianMs: 10,
+  p99Ms: 425,
+  perSecond: 151.5,
+  spreadMs: { lowest: 5, highest: 100 },
 };
 
 const twoPhase: Recommendation = {
@@ -57,4 +71,36 @@ export const twelveAnswers: readonly (readonly Recommendation[])[] = [
   [noProtocol], // a launch
   [noProtocol], // a letter and an e-mail
   [twoPhase], // append-only ledgers
+];
+
+const lockable = {
+  everybodyCanPrepare: true,
+  short: true,
+  undoable: true,
+  mayWait: true,
+  synchronous: true,
+  acceptors: false,
+};
+
+/** Situations in which two facts point to different protocols, each with the correct recommendation. */
+export const closeCalls: readonly { readonly situation: Situation; readonly answer: Recommendation }[] = [
+  { situation: { ...lockable, text: "Two databases on a real-time bus. Both can wait." }, answer: twoPhase },
+  {
+    situation: {
+      ...lockable,
+      mayWait: false,
+      undoable: false,
+      text: "The same bus, but nobody can wait, and nothing can be taken back.",
+    },
+    answer: threePhase,
+  },
+  {
+    situation: {
+      ...lockable,
+      mayWait: false,
+      short: false,
+      text: "The same bus, for a job that takes a day and can be undone. Nobody can wait.",
+    },
+    answer: saga,
+  },
 ];

@@ -11,11 +11,11 @@ import { presumedAbortTwoPhaseCommit, threePhaseCommit, twoPhaseCommit } from "@
 import { expect } from "vitest";
 import { analysis, chain, twoCalls } from "#given/cluster.ts";
 import { situations } from "#given/situations.ts";
-import { windowOf } from "./judge-blocking-window.ts";
+import { madeUpWindow, windowOf } from "./judge-blocking-window.ts";
 import { abortingVotes, costsOf, generatedCosts, measureOf } from "./judge-measure.ts";
 import { recommendationsFor } from "./judge-recommendations.ts";
 import { summaryOf } from "./judge-sample.ts";
-import { smallSample, smallSummary, twelveAnswers } from "./known-answers.ts";
+import { closeCalls, smallSample, smallSummary, twelveAnswers, unevenSample, unevenSummary } from "./known-answers.ts";
 
 requirement(
   "a commit with N participants takes 4N messages in two-phase commit and 6N in three-phase commit",
@@ -24,6 +24,9 @@ requirement(
     for (const participants of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
       for (const protocol of [twoPhaseCommit, threePhaseCommit])
         expect(await examine(analysis({}), measureOf(protocol, allYes(participants)))).toHold();
+
+    // In an abort, some messages get no reply.
+    expect(await examine(analysis({}), measureOf(threePhaseCommit, ["no", "yes"]))).toHold();
   },
 );
 
@@ -62,11 +65,15 @@ requirement(
     // A position is a point at which the coordinator may crash, counted in the sends, writes and decisions before it.
     expect(await examine(analysis({}), windowOf(twoPhaseCommit, 1, { blocking: 3, positions: 6 }))).toHold();
     expect(await examine(analysis({}), windowOf(twoPhaseCommit, 2, { blocking: 5, positions: 8 }))).toHold();
+
+    // The blocking positions needn't be next to each other, and there may be none.
+    expect(await examine(analysis({}), madeUpWindow([[true], [false], [false, true], [false], [false]]))).toHold();
+    expect(await examine(analysis({}), madeUpWindow([[false], [false], [false], [false], [false], [false]]))).toHold();
   },
 );
 
 requirement(
-  "the summary of twelve latencies is correct",
+  "the summaries of two small samples are correct",
   { id: "small-sample", points: 5, concept: "latency", mutant: "a-median-in-between", hint: "ranks" },
   async ({ examine }) => {
     const summary = summaryOf(
@@ -75,6 +82,13 @@ requirement(
       () => smallSummary,
     );
     expect(await examine(analysis({}), summary)).toHold();
+
+    const uneven = summaryOf(
+      "seeds of different sizes",
+      async () => unevenSample,
+      () => unevenSummary,
+    );
+    expect(await examine(analysis({}), uneven)).toHold();
   },
 );
 
@@ -89,5 +103,9 @@ requirement(
   },
   async ({ examine }) => {
     expect(await examine(analysis({}), recommendationsFor("twelve situations", situations, twelveAnswers))).toHold();
+
+    const questions = closeCalls.map(({ situation }) => situation);
+    const answers = closeCalls.map(({ answer }) => [answer]);
+    expect(await examine(analysis({}), recommendationsFor("close calls", questions, answers))).toHold();
   },
 );
