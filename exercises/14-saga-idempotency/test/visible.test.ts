@@ -14,19 +14,20 @@ import { conserved, logHoldsAtMost } from "@workbook/properties";
 import { constant, exponential, calm as noFaults, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
-import { patience } from "#given/payments.ts";
+import { orderOf, patience } from "#given/payments.ts";
 import { isAnswered, refundIsFirst, reportsMismatch } from "./answers.ts";
 import { balanceIsKept, begunIsKept } from "./balance.ts";
 import { checkConversations } from "./conversations.ts";
 import { duplicates, receiverCrashes } from "./faults.ts";
 import { responsesMatchRequests, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
+import { listsAreFollowed } from "./lists.ts";
 import { allAre, allOutcomesReported, reportsOutcome } from "./outcomes.ts";
 import { checkSlowBank } from "./outlast.ts";
 import { callsOverlap, refundsWhileItRecovers } from "./overlaps.ts";
 import { endToEndInvariants, receiverGoals, receiverInvariants, senderInvariants } from "./properties.ts";
 import { servesWhileItRecovers } from "./recovery.ts";
-import type { Scenario } from "./settings.ts";
+import { type Scenario, senderProperties } from "./settings.ts";
 
 /** No faults, although messages can still arrive in any order. */
 const calm = { network: "multiset", faults: none } as const;
@@ -78,14 +79,41 @@ requirement(
       { says: "charge k 4200, refund k, charge k 4200, refund k" },
       { says: "charge k 4200, refund k, refund k", bank: "forgetful" },
       { says: "charge k 4200, refund k, charge k 4200", bank: "forgetful", declines: 1, sometimes: refused },
+      { says: "charge k 4200, charge l 500 ben, refund k" },
+      { says: "refund k", sometimes: [] },
+      { says: "charge k 4200, refund k, refund k", ...plainCrash },
     ]);
   },
 );
 
+/** Two senders make three payments of 500 cents. If two payments share a key, the total comes up short. */
+async function checkKeysDiffer({ explore }: RequirementTools): Promise<void> {
+  const result = await explore(twoOrders({ bank: "idempotent", declines: 0 }), {
+    ...calm,
+    always: receiverInvariants,
+    eventually: [allArePaid(3 * 500)],
+  });
+  expect(result).toHold();
+}
+
+/** A duplicate request gets a `conflict`, or a response for the first payment arrives during the second. */
+async function checkStrayResponses({ explore }: RequirementTools): Promise<void> {
+  const result = await explore(order({ payments: 2, bank: "idempotent", declines: 0 }), {
+    network: "multiset",
+    faults: { ...none, duplicates: { "sender->receiver": 1 } },
+    always: [...endToEndInvariants, ...senderInvariants],
+    eventually: [allOutcomesReported(2)],
+  });
+  expect(result).toHold();
+}
+
+const [followsItsList] = listsAreFollowed({ sender: orderOf(2) });
+
 requirement(
   "the sender makes its payments and reports the outcome of each",
   { id: "pays", points: 10, concept: "message retries", mutant: "stops-at-the-first-payment", hint: "asking-again" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     for (const declines of [0, 1]) {
       const result = await explore(order({ payments: 2, bank: "idempotent", declines }), {
         ...calm,
@@ -102,7 +130,7 @@ requirement(
       const outcome = unheard < patience ? "paid" : "withdrawn";
       const result = await explore(silence({ unheard }), {
         ...calm,
-        always: senderInvariants,
+        always: [followsItsList, ...senderInvariants],
         eventually: [allAre(outcome, 2)],
       });
       expect(result).toHold();
@@ -115,6 +143,9 @@ requirement(
       eventually: [allAre("withdrawn", 2)],
     });
     expect(result).toHold();
+
+    await checkStrayResponses(tools);
+    await checkKeysDiffer(tools);
   },
 );
 
@@ -175,10 +206,32 @@ requirement(
   },
 );
 
+/** A payment that the sender has given up on ends as "withdrawn". */
+async function checkGivingUpIsFinal({ explore }: RequirementTools): Promise<void> {
+  // The response to the charge, `charged` or `refused`, is so slow that the sender gives up first.
+  for (const declines of [0, 1]) {
+    const late = await explore(order({ payments: 1, bank: "idempotent", declines }), {
+      network: "multiset",
+      faults: { ...none, timeouts: { sender: patience } },
+      ...senderProperties({ sender: orderOf(1) }),
+    });
+    expect(late).toHold();
+  }
+
+  const restarted = await explore(silence({ unheard: patience }), {
+    network: "multiset",
+    faults: { ...none, crashes: { sender: 1 }, restarts: { sender: 1 } },
+    deliverAfterRestart: false,
+    ...senderProperties({ sender: orderOf(2) }),
+  });
+  expect(restarted).toHold();
+}
+
 requirement(
   "each step of each saga has its own key, and keeps it when the sender crashes",
   { id: "steps", points: 6, concept: "saga_id + step_id", mutant: "key-without-a-step", hint: "whose-key" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     const rows = [
       { declines: 0, crashes: { sender: 1 } },
       { declines: 1, crashes: { sender: 1 } },
@@ -212,14 +265,8 @@ requirement(
     });
     expect(similar).toHold();
 
-    // Two senders make three payments of 500 cents. If two payments share a key, the total comes up short.
-    const both = await explore(twoOrders({ bank: "idempotent", declines: 0 }), {
-      network: "multiset",
-      faults: none,
-      always: receiverInvariants,
-      eventually: [allArePaid(3 * 500)],
-    });
-    expect(both).toHold();
+    await checkKeysDiffer(tools);
+    await checkGivingUpIsFinal(tools);
   },
 );
 
