@@ -126,6 +126,27 @@ export const answersStand: Always = always(
   ({ changed }) => changed && { code: "response-changed", sentence: changed, subjects: [] },
 );
 
+const rejectedCompensation: Monitor<Diagnosis | null> = {
+  name: "rejected compensations",
+  watches: ["send"],
+  initial: () => null,
+  observe: (found, event) => {
+    const { type, command, order } = (event.kind === "send" ? event.message : {}) as Partial<Reply>;
+    const isCompensation = command === "release" || command === "refund";
+    if (type !== "refused" || !isCompensation) return found;
+
+    const sentence = `${event.node} rejected the ${command} of order ${order}`;
+    return { code: "compensation-rejected", sentence, subjects: [event.node] };
+  },
+};
+
+/** A service never rejects a `release` or a `refund`. */
+export const compensationsAreAccepted: Always = always(
+  "accepted compensations",
+  rejectedCompensation,
+  (found) => found ?? undefined,
+);
+
 /** The request that the scripted orchestrator sent last, and whether its script has ended. */
 const script: Monitor<{ readonly service?: string; readonly request?: string; readonly isOver?: true }> = {
   name: "the end of the script",

@@ -8,15 +8,25 @@
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
 import { exactlyOnce } from "@workbook/properties";
+import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
-import { checkout, refusedBefore } from "#given/cluster.ts";
+import { checkout, market, refusedBefore } from "#given/cluster.ts";
 import type { Reason } from "#given/messages.ts";
 import { smallShop } from "#given/shop.ts";
+import { reasonsAreGiven } from "./as-ordered.ts";
 import { busyDayProfile } from "./faults.ts";
-import { effects, nothingIsOverdrawn } from "./ledgers.ts";
-import { allOrNothing, anOrderEnds, nothingShipsUnpaid, oneTruth, ordersEnd, trueWords } from "./orders.ts";
+import { effects, effectsAreKept, nothingIsOverdrawn } from "./ledgers.ts";
+import {
+  allAreSatisfied,
+  allOrNothing,
+  anOrderEnds,
+  nothingShipsUnpaid,
+  oneTruth,
+  ordersEnd,
+  trueWords,
+} from "./orders.ts";
 import { checkCheckout, invariants, kinds } from "./properties.ts";
-import { answersStand, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
+import { answersStand, compensationsAreAccepted, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
 
 /**
  * Checks that these orders have these outcomes when nothing fails. The account `poor` can't pay for a book, and the
@@ -37,6 +47,7 @@ async function checkOutcomes(
       nothingShipsUnpaid,
       oneTruth, // A final status never changes.
       trueWords, // A completed order has shipped, and a canceled one never ships.
+      effectsAreKept, // A service forces a command to its log before it replies `done`.
     ],
     eventually: [ordersEnd(...ends), allOrNothing],
   });
@@ -114,7 +125,7 @@ async function checkBookkeeping({ explore }: RequirementTools): Promise<void> {
     const result = await explore(checkout({ orders, books }), {
       network: "multiset",
       faults: { ...none, crashes: { [service]: 1 }, restarts: { [service]: 1 } },
-      always: [...nothingIsOverdrawn(shop), refusalsAreEarned(shop)],
+      always: [...nothingIsOverdrawn(shop), refusalsAreEarned(shop), compensationsAreAccepted],
       sometimes: [anOrderEnds("completed")],
     });
     expect(result).toHold();
@@ -176,6 +187,21 @@ requirement(
   },
 );
 
+/** A customer asks about an order after it has completed or been canceled, and hears the same outcome again. */
+async function checkQueries({ simulate }: RequirementTools): Promise<void> {
+  for (const undeliverable of [0, 1]) {
+    const oneOrder = market({ orders: 1, customers: 1, names: 1, supply: 1, withinMs: 0, undeliverable, leave: false });
+    const result = await simulate(oneOrder, {
+      seeds: 1,
+      latency: constant(1),
+      faults: calm,
+      always: [oneTruth, trueWords, reasonsAreGiven],
+      eventually: [allAreSatisfied(1)],
+    });
+    expect(result).toHold();
+  }
+}
+
 requirement(
   "a timeout never makes the orchestrator ship or cancel an order",
   { id: "silence", points: 10, concept: "timeout handling", mutant: "ships-on-a-timeout", hint: "asking-again" },
@@ -191,6 +217,8 @@ requirement(
       eventually: [allOrNothing],
     });
     expect(result).toHold();
+
+    await checkQueries(tools);
   },
 );
 
@@ -208,5 +236,14 @@ requirement(
     const lostStatus = { drops: { "orchestrator->customers": 1 }, timeouts: { customers: 1 } };
     const faults = { crashes: orchestrator, restarts: orchestrator, ...lostStatus };
     await checkCheckout(tools, "ann book home", { faults, ends: ["completed"] });
+
+    // The customer crashes and never restarts, so only its log can remind a restarted orchestrator of the order.
+    const result = await tools.explore(checkout({ orders: "ann book nowhere", books: 1 }), {
+      network: "multiset",
+      faults: { ...none, crashes: { customers: 1, orchestrator: 1 }, restarts: { orchestrator: 1 } },
+      always: invariants(smallShop(1)),
+      eventually: [allOrNothing],
+    });
+    expect(result).toHold();
   },
 );
