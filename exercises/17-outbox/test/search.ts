@@ -1,6 +1,6 @@
 /** The searches that most requirements make. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Faults, none } from "@workbook/harness";
+import { type Always, type Faults, none } from "@workbook/harness";
 import { expect } from "vitest";
 import { outbox, stuck } from "#given/cluster.ts";
 import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
@@ -12,6 +12,14 @@ import { allTakeEffect, type OutboxProperties, outboxProperties } from "./proper
  */
 export async function check({ explore }: RequirementTools, shop: Shop, faults: Partial<Faults>): Promise<void> {
   expect(await explore(outbox(shop), { ...conditionsOf(faults), ...outboxProperties(shop) })).toHold();
+}
+
+/** Checks one more invariant, in every schedule of a single row without faults. */
+export async function checkOneRow({ explore }: RequirementTools, invariant: Always): Promise<void> {
+  // A hunt is judged by every search of its cluster. With another id, this invariant can't win one without a fault.
+  const shop = { scenario: "one", firstId: 7 } as const;
+  const { always, sometimes } = outboxProperties(shop);
+  expect(await explore(outbox(shop), { ...conditionsOf({}), always: [...always, invariant], sometimes })).toHold();
 }
 
 /** A shop whose consumer never acknowledges the rows of one order. */

@@ -10,8 +10,9 @@ import { none } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { outbox, stuck } from "#given/cluster.ts";
+import { acksFollowEffects, deletesOnlyAcknowledged } from "./acks.ts";
 import { calmsDownAfter, outboxProperties, pausesBetweenPolls, pollsCalmly } from "./properties.ts";
-import { check, checkStuck, links, othersGoOn } from "./search.ts";
+import { check, checkOneRow, checkStuck, links, othersGoOn } from "./search.ts";
 
 /** A single fault-free run that lasts the given number of seconds. */
 const oneRun = (seconds: number) => ({
@@ -24,7 +25,7 @@ const oneRun = (seconds: number) => ({
 
 requirement(
   "the relay pauses between polls",
-  { id: "pause", points: 4, concept: "polling publisher", mutant: "polls-without-a-pause", hint: "polling" },
+  { id: "pause", points: 4, concept: "polling publisher", mutant: "polls-without-a-pause", hint: "pausing" },
   async ({ explore, simulate }) => {
     const shop = { scenario: "one" } as const;
     const { always, sometimes } = outboxProperties(shop);
@@ -43,6 +44,7 @@ requirement(
   async (tools) => {
     await check(tools, { scenario: "late" }, {});
     await check(tools, { scenario: "late", idStep: 1_000_000_000 }, {});
+    await checkOneRow(tools, acksFollowEffects);
   },
 );
 
@@ -55,7 +57,10 @@ requirement(
 requirement(
   "no row is lost if its transaction commits between two of the relay's statements",
   { id: "between", points: 10, concept: "commit order", mutant: "deletes-up-to-an-id", hint: "deleting" },
-  (tools) => check(tools, { scenario: "late" }, { timeouts: { database: 1 } }),
+  async (tools) => {
+    await check(tools, { scenario: "late" }, { timeouts: { database: 1 } });
+    await checkOneRow(tools, deletesOnlyAcknowledged);
+  },
 );
 
 requirement(
@@ -68,6 +73,7 @@ requirement(
     }
 
     await check(tools, { scenario: "one" }, { timeouts: { relay: 2 } });
+    for (const link of links) await check(tools, { scenario: "one" }, { drops: { [link]: Infinity } });
   },
 );
 
@@ -111,6 +117,10 @@ requirement(
     for (const scenario of ["one", "pair", "late"] as const) {
       for (const node of ["relay", "consumer"]) await check(tools, { scenario }, { crashes: { [node]: 1 } });
     }
+
+    // A duplicate of the first row arrives after the second row, and after a restart.
+    const lateDuplicate = { duplicates: { "relay->consumer": 1 }, timeouts: { relay: 1 } };
+    await check(tools, { scenario: "pair" }, { ...lateDuplicate, crashes: { consumer: 1 } });
 
     await checkStuck(tools, { scenario: "late-pair", order: 2 }, { crashes: { relay: 1 } });
   },
