@@ -9,9 +9,7 @@
  * environment is a plan, the step that gets rejected (if any), and how often services reply `busy` (try again).
  */
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { logHoldsAtMost } from "@workbook/properties";
 import { expect } from "vitest";
-import type { Environment } from "#given/cluster.ts";
 import type { PlanName } from "#given/plan.ts";
 import { environments } from "../test/order-properties.ts";
 import {
@@ -20,11 +18,9 @@ import {
   checkLongFaults,
   checkOrders,
   coordinatorFaults,
+  logLimit,
 } from "../test/properties.ts";
-import { recordsOf, scenarios } from "./scenarios.ts";
-
-/** Invariant: at most two log records for the saga, for each step and for each compensation, and one for an abort. */
-const logLimit = (environment: Environment) => [logHoldsAtMost("coordinator", recordsOf(environment))];
+import { scenarios } from "./scenarios.ts";
 
 interface Search {
   readonly plans: readonly PlanName[];

@@ -3,8 +3,8 @@ import { confusableId, logHoldsAtMost } from "@workbook/properties";
 import { calm, type Rng, uniform } from "@workbook/simulator";
 import { purchasesOf } from "#given/client.ts";
 import { type Environment, market } from "#given/cluster.ts";
-import { stepsOf } from "#given/plan.ts";
 import { environments, guaranteeOf } from "../test/order-properties.ts";
+import { recordsOf } from "../test/properties.ts";
 
 export const scenarios = {
   "many steps before the pivot": (rng: Rng) => manyStepsBeforePivot(rng, 0),
@@ -84,14 +84,4 @@ function marketScenario(rng: Rng, environment: Environment, orders: string[], dr
     ],
     eventually: drop === 0 ? [ends, wordOfEnd] : [ends],
   };
-}
-
-/**
- * The maximum number of records: begin and end of the saga, of each step and of each compensation, and one for the
- * abort. [GMS87]
- */
-export function recordsOf({ plan, refuses }: Environment): number {
-  const steps = stepsOf(plan);
-  const compensations = steps.findIndex(({ name }) => name === refuses);
-  return 2 + 2 * steps.length + (compensations < 0 ? 0 : 2 * compensations + 1);
 }

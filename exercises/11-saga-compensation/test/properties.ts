@@ -2,9 +2,10 @@
 
 import type { RequirementTools } from "@workbook/grading";
 import { type Always, type Faults, type Goal, none } from "@workbook/harness";
-import { asksAgain } from "@workbook/properties";
+import { asksAgain, logHoldsAtMost } from "@workbook/properties";
 import { expect } from "vitest";
 import { type Environment, forEver, longOrder, order } from "#given/cluster.ts";
+import { stepsOf } from "#given/plan.ts";
 import { guaranteeOf } from "./order-properties.ts";
 
 /** Options of a requirement that go beyond the guarantee. */
@@ -112,6 +113,19 @@ export async function checkEndlessBusy(
     expect(result).toHold();
   }
 }
+
+/**
+ * The maximum number of records: begin and end of the saga, of each step and of each compensation, and one for the
+ * abort. [GMS87]
+ */
+export function recordsOf({ plan, refuses }: Environment): number {
+  const steps = stepsOf(plan);
+  const compensations = steps.findIndex(({ name }) => name === refuses);
+  return 2 + 2 * steps.length + (compensations < 0 ? 0 : 2 * compensations + 1);
+}
+
+/** Invariant: at most two log records for the saga, for each step and for each compensation, and one for an abort. */
+export const logLimit = (environment: Environment) => [logHoldsAtMost("coordinator", recordsOf(environment))];
 
 /** Faults of the coordinator alone: this many crashes with restarts, and this many early timeouts. */
 export function coordinatorFaults(crashes: number, timeouts: number): Faults {

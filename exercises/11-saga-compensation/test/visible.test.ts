@@ -18,7 +18,7 @@ import { none } from "@workbook/harness";
 import { expect } from "vitest";
 import { order, twoOrders } from "#given/cluster.ts";
 import { bothComplete, environments, guaranteeOf } from "./order-properties.ts";
-import { checkEndlessLosses, checkOrders, coordinatorFaults } from "./properties.ts";
+import { checkEndlessBusy, checkEndlessLosses, checkOrders, coordinatorFaults, logLimit } from "./properties.ts";
 
 const everyPlan = ["ship-decides", "charge-decides", "two-items"] as const;
 
@@ -72,13 +72,13 @@ requirement(
   { id: "recovers", points: 10, concept: "failure recovery", mutant: "begins-before-it-logs", hint: "the-saga-log" },
   async ({ explore }) => {
     for (const environment of environments(everyPlan)) {
-      const { guarantee, truthful, named, end, ends } = guaranteeOf(environment);
+      const { guarantee, truthful, named, end, ends, wordOfEnd } = guaranteeOf(environment);
       const result = await explore(order(environment), {
         network: "multiset",
         faults: { ...none, crashes: { coordinator: 1 }, restarts: { coordinator: 1 } },
         always: [guarantee, truthful, named],
         sometimes: [end],
-        eventually: [ends],
+        eventually: [ends, wordOfEnd],
       });
       expect(result).toHold();
     }
@@ -118,6 +118,9 @@ requirement(
   async (tools) => {
     for (const busy of [1, 2])
       await checkOrders(tools, environments(["charge-decides"], busy), faultsOf({ crashes: 2, earlyTimeouts: 1 }));
+
+    // However often a service is busy, the coordinator retries, and its log stays within the limit.
+    await checkEndlessBusy(tools, logLimit);
   },
 );
 
