@@ -6,6 +6,7 @@ import { type Always, always, type Monitor, type Observed } from "@workbook/harn
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Reply } from "#given/messages.ts";
 import { maxAttempts, pauseMs } from "#given/retry.ts";
+import { messageOf } from "./chances.ts";
 
 /**
  * An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's stopwatch emits it.
@@ -86,3 +87,39 @@ export const backsOff: Always = always(
   attempts,
   ({ hasty }) => hasty && { code: "pause-too-short", sentence: hasty, subjects: [] },
 );
+
+interface Retries {
+  /** The `stumbled` reply that the orchestrator is handling. */
+  readonly stumbled?: Reply;
+  /** A `stumbled` reply that it answered with a retry. */
+  readonly hasty?: Reply;
+}
+
+const retries: Monitor<Retries> = {
+  name: "immediate retries",
+  watches: ["deliver", "timer", "wake", "send"],
+  initial: () => ({}),
+  observe: (before, event) => {
+    if (event.node !== "orchestrator" || before.hasty) return before;
+    if (event.kind !== "send") {
+      const reply = event.kind === "deliver" ? (event.message as unknown as Reply) : undefined;
+      return reply?.type === "stumbled" ? { stumbled: reply } : {};
+    }
+
+    const { stumbled } = before;
+    const sent = messageOf(event);
+    const isRetry = stumbled && sent?.type === stumbled.command && sent.saga === stumbled.saga;
+    return isRetry ? { hasty: stumbled } : before;
+  },
+};
+
+/** The orchestrator pauses before it retries, for however long. For searches of one saga without faults. */
+export const pausesBeforeRetry: Always = always("a pause before each retry", retries, ({ hasty }) => {
+  if (!hasty) return undefined;
+
+  return {
+    code: "retry-without-pause",
+    sentence: `the orchestrator sent ${hasty.command} for ${hasty.saga} again as soon as the service had stumbled`,
+    subjects: ["orchestrator"],
+  };
+});

@@ -10,7 +10,7 @@
  * a fault interferes. `crashes(n)` lets your orchestrator crash and restart n times, and `early(n)` lets n of its
  * timers fire while a message is still in flight.
  */
-import { requirement } from "@workbook/grading";
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, type Goal, none, sometimes } from "@workbook/harness";
 import { calm } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -20,7 +20,7 @@ import { maxAttempts } from "#given/retry.ts";
 import { triesAll } from "./chances.ts";
 import { deadLetters, everyPoisonedSagaIsLeft as poisonedSagasReachOperator } from "./dead-letters.ts";
 import { crashes, early, healingMs, poisoned } from "./faults.ts";
-import { backsOff } from "./pauses.ts";
+import { backsOff, pausesBeforeRetry } from "./pauses.ts";
 import { resumesTogether } from "./resumption.ts";
 import { safety } from "./safety.ts";
 import { allEndAsFated, completes, endsAsFated, goesBack, sideBySide } from "./saga-effects.ts";
@@ -45,6 +45,15 @@ requirement(
       eventually: [allEndAsFated(["well"])],
     });
     expect(result).toHold();
+
+    // Each of two sagas keeps its own state, and a duplicate of inventory's reply doesn't count for another command.
+    for (const { fates, faults } of [
+      { fates: ["well", "well"], faults: none },
+      { fates: ["well"], faults: { ...none, duplicates: { "inventory->orchestrator": 1 } } },
+    ] as const) {
+      const properties = { always: safety(fates), eventually: [allEndAsFated(fates)] };
+      expect(await explore(orders({ fates, inquiries: 0 }), { network: "multiset", faults, ...properties })).toHold();
+    }
   },
 );
 
@@ -79,6 +88,16 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    const fates = ["well", "well"] as const;
+    const both = await explore(orders({ fates, inquiries: 0 }), {
+      network: "multiset",
+      faults: crashes(1),
+      deliverAfterRestart: false,
+      always: safety(fates, crashes(1)),
+      eventually: [endsAsFated(fates)],
+    });
+    expect(both).toHold();
   },
 );
 
@@ -200,10 +219,32 @@ requirement(
   },
 );
 
+/** Every command is retried after a pause and then given up, and silence leads to a retry just as `stumbled` does. */
+async function checkRetries({ explore }: RequirementTools): Promise<void> {
+  for (const fate of [...poisoned, "ship poisoned"] as const) {
+    const result = await explore(orders({ fates: [fate], inquiries: 0 }), {
+      network: "multiset",
+      faults: none,
+      always: [...safety([fate]), pausesBeforeRetry],
+      eventually: [allEndAsFated([fate]), poisonedSagasReachOperator([fate])],
+    });
+    expect(result).toHold();
+  }
+
+  const silent = await explore(orders({ fates: ["well"], inquiries: 0 }), {
+    network: "multiset",
+    faults: { ...none, drops: { "payment->orchestrator": 1 } },
+    always: safety(["well"]),
+    eventually: [allEndAsFated(["well"])],
+  });
+  expect(silent).toHold();
+}
+
 requirement(
   "a stuck saga doesn't block any other saga",
   { id: "apart", points: 5, concept: "central coordinator", mutant: "one-saga-at-a-time", hint: "many-sagas" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     for (const { other, faults, end } of [
       { other: "charge poisoned", faults: none, end: allEndAsFated },
       { other: "charge refused", faults: none, end: allEndAsFated },
@@ -233,5 +274,7 @@ requirement(
       eventually: [poisonedSagasReachOperator(bothStuck)],
     });
     expect(result).toHold();
+
+    await checkRetries(tools);
   },
 );
