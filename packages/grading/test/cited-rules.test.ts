@@ -27,7 +27,7 @@ for (const path of [
 function check(line: string, property = "no effect twice") {
   const diff = `m: a bug\nfails heard: toy\n${line}@@ shop.ts\n+// A bug.\n`;
   writeFileSync(join(root, "solutions", id, "mutants.diff"), diff);
-  const run = { steps: [], violation: { property, sentence: "", step: 0 } };
+  const run = { nodes: [], steps: [], messages: [], violation: { property, sentence: "", step: 0 } };
   const record = {
     exercise: id,
     id: "heard",
