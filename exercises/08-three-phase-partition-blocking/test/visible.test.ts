@@ -82,6 +82,23 @@ requirement(
   },
 );
 
+/** p1 votes Yes, and is then asked to back both outcomes, in either order. Neither can get its quorum. */
+async function checkAskedForBoth({ play }: RequirementTools): Promise<void> {
+  const everyone = { commit: 3, abort: 3 };
+  const voting = [
+    { do: "deliver", from: "coordinator", to: "p1" },
+    { do: "deliver", from: "p1", to: "coordinator", type: "vote" },
+  ] as const;
+
+  for (const senders of [
+    ["coordinator", "p2"],
+    ["p2", "coordinator"],
+  ]) {
+    const requests = senders.map((from) => ({ do: "deliver", from, to: "p1" }) as const);
+    expect(await play(contested(everyone), [...voting, ...requests], { always: [quorumIsReady(everyone)] })).toHold();
+  }
+}
+
 requirement(
   "when nothing fails, the transaction commits if all vote Yes, and aborts after one No",
   { id: "AC4", points: 5, concept: "three-phase commit", mutant: "takes-a-no-for-an-answer", hint: "ready-first" },
@@ -131,23 +148,6 @@ requirement(
     await checkAskedForBoth(tools);
   },
 );
-
-/** p1 votes Yes, and is then asked to back both outcomes, in either order. Neither can get its quorum. */
-async function checkAskedForBoth({ play }: RequirementTools): Promise<void> {
-  const everyone = { commit: 3, abort: 3 };
-  const voting = [
-    { do: "deliver", from: "coordinator", to: "p1" },
-    { do: "deliver", from: "p1", to: "coordinator", type: "vote" },
-  ] as const;
-
-  for (const senders of [
-    ["coordinator", "p2"],
-    ["p2", "coordinator"],
-  ]) {
-    const requests = senders.map((from) => ({ do: "deliver", from, to: "p1" }) as const);
-    expect(await play(contested(everyone), [...voting, ...requests], { always: [quorumIsReady(everyone)] })).toHold();
-  }
-}
 
 interface EarlyTimeoutSearch extends Quorums {
   readonly participants: number;
