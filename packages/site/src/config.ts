@@ -9,6 +9,7 @@ import { exerciseIds } from "@workbook/grading";
 import { formatRelease, readRelease } from "@workbook/grading/course";
 import { buildPage } from "@workbook/workbook/internal/site/protocol";
 import { defineConfig, type HeadConfig, type Plugin, type TransformContext } from "vitepress";
+import { workbenchModules } from "./assets/build/plugin.ts";
 import { listPreviewTags } from "./link-previews.ts";
 import { authorOptions, previewOptions, withoutSourceMaps } from "./local/dev-options.ts";
 import { ignoreResets } from "./local/ignore-resets.ts";
@@ -32,7 +33,6 @@ import { configureSearch, searchRanking } from "./search/config.ts";
 import { readEntries } from "./typedoc/entries.ts";
 import { lateReference, referenceOnDemand } from "./typedoc/on-demand.ts";
 import { pruneHashMap, toSitePath } from "./urls.ts";
-import { workbenchModules } from "./workbench/build/plugin.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** The site's base path on its host, which `build.ts` sets. */

@@ -122,7 +122,7 @@ function apiGroup(title: string, pages: readonly (keyof typeof apiTitles)[]): De
   return { text: title, items: pages.map((page) => ({ text: apiTitles[page], link: `/api/${page}` })) };
 }
 
-/** One group for each track. It also has the names and prerequisites that `theme/progress.ts` recommends by. */
+/** One group for each track. It also has the names and prerequisites that `page/progress.ts` recommends by. */
 function trackGroups(root: string): DefaultTheme.SidebarItem[] {
   return readTracks(root).map(({ name, hours, exercises }) => ({
     name,

@@ -5,7 +5,7 @@
  */
 import { type FileWrite, Refusal, type Snapshot } from "@workbook/workbook/internal/site/protocol";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { DiskStore } from "../src/workbench/disk/disk-store.ts";
+import { DiskStore } from "../src/files/disk/disk-store.ts";
 
 /** A file's version is its text. */
 let disk: Map<string, string>;

@@ -7,9 +7,9 @@
 import type { PlayedRun } from "@workbook/adversary/play";
 import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
-import type { Files } from "../src/workbench/files/drafts.ts";
-import { GradeState } from "../src/workbench/grader/grade-state.ts";
-import type { ToGrader, WorkbenchExercise } from "../src/workbench/messages.ts";
+import type { Files } from "../src/files/drafts.ts";
+import { GradeState } from "../src/grader/grade-state.ts";
+import type { ToGrader, WorkbenchExercise } from "../src/grader/messages.ts";
 import { summarizeGrade } from "../src/workbench/results/grade-summary.ts";
 import { Workbench } from "../src/workbench/workbench.ts";
 
@@ -20,15 +20,15 @@ const world = vi.hoisted(() => ({
   workers: new Set<object>(),
 }));
 
-vi.mock("../src/workbench/files/experiments.ts", () => ({}));
-vi.mock("../src/workbench/grader/own-tests.ts", () => ({ acceptsOwnTests: () => false }));
-vi.mock("../src/workbench/assets.ts", () => {
+vi.mock("../src/files/experiments.ts", () => ({}));
+vi.mock("../src/grader/own-tests.ts", () => ({ acceptsOwnTests: () => false }));
+vi.mock("../src/assets/assets.ts", () => {
   const later = <T>(value: T) => new Promise<T>((resolve) => world.pending.push(() => resolve(value)));
   const bundle = (_: unknown, files: Files) => later({ kind: "bundle", bundle: files.get("shop.ts") });
   return { programsProgress: {}, loadPrograms: () => later({ bundler: { bundle } }) };
 });
 // Each verdict's message is the code that it was given for.
-vi.mock("../src/workbench/grader/sandbox.ts", () => ({
+vi.mock("../src/grader/sandbox.ts", () => ({
   startInSandbox() {
     let code: unknown;
     const answer = (data: object) => world.pending.push(() => world.workers.has(port) && port.onmessage({ data }));

@@ -2,8 +2,8 @@
 import { diagnose } from "@workbook/grading/feedback";
 import type { RequirementRecord } from "@workbook/grading-core";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { GradeState } from "../src/workbench/grader/grade-state.ts";
-import type { WorkbenchExercise } from "../src/workbench/messages.ts";
+import { GradeState } from "../src/grader/grade-state.ts";
+import type { WorkbenchExercise } from "../src/grader/messages.ts";
 
 const step = { choice: { kind: "start", node: "a" }, effects: [], sent: [], lost: [] };
 

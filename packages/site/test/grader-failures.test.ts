@@ -4,7 +4,7 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { shallowRef } from "vue";
-import type { ToGrader, WorkbenchExercise } from "../src/workbench/messages.ts";
+import type { ToGrader, WorkbenchExercise } from "../src/grader/messages.ts";
 import { summarizeGrade } from "../src/workbench/results/grade-summary.ts";
 import type { Workbench } from "../src/workbench/workbench.ts";
 
@@ -52,13 +52,13 @@ function startInSandbox() {
 const mocks = {
   "files/experiments.ts": {},
   "grader/own-tests.ts": { acceptsOwnTests: () => false },
-  "assets.ts": { loadPrograms, programsProgress },
+  "assets/assets.ts": { loadPrograms, programsProgress },
   "grader/sandbox.ts": { startInSandbox },
 };
 let openBench: () => Workbench;
 
 beforeAll(async () => {
-  for (const [name, mock] of Object.entries(mocks)) vi.doMock(`../src/workbench/${name}`, () => mock);
+  for (const [name, mock] of Object.entries(mocks)) vi.doMock(`../src/${name}`, () => mock);
   const { Workbench } = await import("../src/workbench/workbench.ts");
   openBench = () => {
     const bench = new Workbench(exercise);
@@ -67,7 +67,7 @@ beforeAll(async () => {
   };
 });
 afterAll(() => {
-  for (const name of Object.keys(mocks)) vi.doUnmock(`../src/workbench/${name}`);
+  for (const name of Object.keys(mocks)) vi.doUnmock(`../src/${name}`);
 });
 
 beforeEach(() => {

@@ -7,8 +7,8 @@
 import { exerciseIds } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
-import { bundleForGrader } from "../src/workbench/build/exercise.ts";
-import { packageNames } from "../src/workbench/grader-worker/package-names.ts";
+import { bundleForGrader } from "../src/assets/build/exercise.ts";
+import { packageNames } from "../src/grader-worker/package-names.ts";
 
 it.each(exerciseIds(root))("the grader worker provides all that the requirements of %s import", async (id) => {
   const { code } = await bundleForGrader(root, { entryPoints: [`exercises/${id}/test/visible.test.ts`] });

@@ -9,8 +9,8 @@ import { exerciseIds } from "@workbook/grading";
 import { readSources } from "@workbook/grading/course";
 import { firstTest, root } from "@workbook/workbook";
 import { describe, expect, it } from "vitest";
-import { readReference } from "../src/workbench/build/exercise.ts";
-import { collectTypes } from "../src/workbench/build/types.ts";
+import { readReference } from "../src/assets/build/exercise.ts";
+import { collectTypes } from "../src/assets/build/types.ts";
 import type { Project } from "../src/workbench/language/protocol.ts";
 import { LanguageQueries } from "../src/workbench/language/queries.ts";
 

@@ -10,7 +10,7 @@ import { collectClass } from "@workbook/classroom";
 import { withEditionFormat } from "@workbook/grading/edition";
 import { newClass } from "@workbook/test-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { createArchive, extractProgress, extractSources, progressPath } from "../src/workbench/files/archive.ts";
+import { createArchive, extractProgress, extractSources, progressPath } from "../src/files/archive.ts";
 
 const task = "00-warm-up";
 const released = (name: string) => join(import.meta.dirname, "released", name);

@@ -11,8 +11,8 @@ import { bundleSubmission, exerciseIds, nodeHostEnvironment } from "@workbook/gr
 import { budgetsOf } from "@workbook/harness/internal";
 import { decodeToken } from "@workbook/token";
 import { expect, it } from "vitest";
-import { retrySchedule } from "../src/workbench/grader-worker/retry.ts";
-import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "../src/workbench/runs/schedules.ts";
+import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "../src/grader/schedules.ts";
+import { retrySchedule } from "../src/grader-worker/retry.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 

@@ -4,13 +4,13 @@
  */
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { readClock } from "../src/grader-worker/clock.ts";
+import { limitWait, loadFailedMessage } from "../src/page/lazy-load.ts";
 import { fetchCompressed } from "../src/supervision/download.ts";
 import type { SiteError } from "../src/supervision/problem.ts";
 import { Supervisor, type WorkerHandle } from "../src/supervision/supervisor.ts";
 import { Watchdog } from "../src/supervision/watchdog.ts";
 import { sleep } from "../src/util.ts";
-import { readClock } from "../src/workbench/grader-worker/clock.ts";
-import { limitWait, loadFailedMessage } from "../src/workbench/page/lazy-load.ts";
 
 const hourMs = 3_600_000;
 

@@ -1,6 +1,6 @@
 /** The editor opens at a step's first `todo`, whichever file has it. */
 import { expect, it } from "vitest";
-import { findTodo, listTodos } from "../src/workbench/editor/todos.ts";
+import { findTodo, listTodos } from "../src/grader/todos.ts";
 
 it("lists the todos by step and letter, without those in comments", () => {
   const files = new Map([

@@ -1,9 +1,9 @@
 /** Plays a game against the learner's own protocol, which runs in the same kind of sandbox as in the workbench. */
 import type { Game, GameTable } from "@workbook/adversary";
+import { loadExercise, loadPrograms } from "../assets/assets.ts";
+import { readWork } from "../files/open-store.ts";
+import { expectReply, superviseGrader } from "../grader/grader-clients.ts";
 import { fetchJson } from "../supervision/download.ts";
-import { loadExercise, loadPrograms } from "../workbench/assets.ts";
-import { readWork } from "../workbench/files/open-store.ts";
-import { expectReply, superviseGrader } from "../workbench/grader/grader-clients.ts";
 import type { GameClient } from "./rpc.ts";
 
 /**

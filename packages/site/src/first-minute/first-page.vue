@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The home page: the demo, and below it the page's own text about the course. */
-import { ContinueLink, OtherStarts, progressById } from "../theme/progress.ts";
+import { ContinueLink, OtherStarts, progressById } from "../page/progress.ts";
 import FirstMinute from "./first-minute.vue";
 </script>
 

@@ -13,7 +13,7 @@ import {
   sourceOf,
 } from "@workbook/harness";
 import { nobodyCommits } from "@workbook/properties";
-import { workerHost } from "../workbench/grader-worker/host.ts";
+import { workerHost } from "../grader-worker/host.ts";
 import { handlerLines, type Vote } from "./handler.ts";
 
 type VoteMessage = { readonly type: "vote"; readonly vote: Vote };

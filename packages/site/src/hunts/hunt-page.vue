@@ -6,10 +6,10 @@
 import { formatDay, type HuntId, pickHuntOfTheDay } from "@workbook/adversary/internal";
 import { type DefaultTheme, useData } from "vitepress";
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";
-import { listExercises, progressById } from "../theme/progress.ts";
+import { addStyle } from "../page/add-style.ts";
+import { listExercises, progressById } from "../page/progress.ts";
+import { watchStorage } from "../page/storage.ts";
 import { errorMessage } from "../util.ts";
-import { addStyle } from "../workbench/page/add-style.ts";
-import { watchStorage } from "../workbench/page/storage.ts";
 import { type CatalogExercise, type CourseExercise, findNextHunt, nameHunt, readCatalog } from "./catalog.ts";
 import HuntEntrance from "./hunt-entrance.vue";
 import { unlockExercise } from "./hunt-progress.ts";

@@ -3,7 +3,7 @@
  * player chose to see.
  */
 import type { EndedHunt } from "@workbook/adversary";
-import { readStored, writeStored } from "../workbench/page/storage.ts";
+import { readStored, writeStored } from "../page/storage.ts";
 import type { SavedRun } from "./hunt-run.ts";
 
 const finishedName = "hunts";

@@ -3,10 +3,10 @@ import { conditionsOf, type EndedHunt, faultsOf, guesses, helpOn, type Par, parO
 import { describeGuarantee, type HuntId, isOffered } from "@workbook/adversary/internal";
 import type { PlayedRun } from "@workbook/adversary/play";
 import { computed, effectScope, shallowRef, watchEffect } from "vue";
-import { loadExercise, loadPrograms } from "../workbench/assets.ts";
-import type { Files } from "../workbench/files/drafts.ts";
-import { ReplayWorker } from "../workbench/grader/grader-clients.ts";
-import type { BundleResult } from "../workbench/messages.ts";
+import { loadExercise, loadPrograms } from "../assets/assets.ts";
+import type { Files } from "../files/drafts.ts";
+import { ReplayWorker } from "../grader/grader-clients.ts";
+import type { BundleResult } from "../grader/messages.ts";
 import { nameHunt } from "./catalog.ts";
 import { readAttempts, recordFinishedHunt, saveAttempt } from "./hunt-progress.ts";
 import { HuntRun, type RunPosition } from "./hunt-run.ts";

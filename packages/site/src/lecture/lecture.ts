@@ -1,6 +1,7 @@
 /** The lecture view: a dialog that fills the window, in which a clicker steps through a page's figures. */
+
+import { addStyle } from "../page/add-style.ts";
 import { prefersReducedMotion } from "../util.ts";
-import { addStyle } from "../workbench/page/add-style.ts";
 import style from "./lecture.css?inline";
 import { type Drawing, loadSlide, type Slide } from "./slides.ts";
 

@@ -1,7 +1,7 @@
 /** What the lecture view can show: a story, a run without one, any other picture, and a "What if?" question. */
 import { type NarratedRun, RunPlayer } from "@workbook/diagram/board";
 import { drawFigure, type Figure, overhang, plainCaption } from "@workbook/diagram/internal/figure";
-import { fetchEmbeddedRun } from "../workbench/runs/run-in-picture.ts";
+import { fetchEmbeddedRun } from "../page/run-in-picture.ts";
 import { markLaterScenes } from "./scenes.ts";
 
 export interface Slide {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { maskCode } from "@workbook/course/internal/pages/markdown";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, type PageEnv, type State, sourceOf, type Tokens } from "./links.ts";
+import { createToken, type PageEnv, type State, sourceOf, type Tokens } from "./tokens.ts";
 
 export function insertAnswers(md: MarkdownRenderer, root: string): void {
   // This runs before inline markup is parsed, so the other plugins treat an answer like the rest of the lesson.

@@ -5,7 +5,7 @@
 
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { MarkdownRenderer } from "vitepress";
-import { type PageEnv, sourceOf, type Tokens, wrapInLink } from "./links.ts";
+import { type PageEnv, sourceOf, type Tokens, wrapInLink } from "./tokens.ts";
 
 /** The first column's title in a table of properties or parameters. */
 const memberTitles = new Set(["Property", "Name", "Parameter", "Type Parameter"]);

@@ -6,7 +6,7 @@ import { exerciseIds, readExercise } from "@workbook/grading";
 import type { MarkdownRenderer } from "vitepress";
 import { type Entry, listImports } from "../typedoc/entries.ts";
 import { findGuideLinks, memberPrefixes } from "./guide-links.ts";
-import { createToken, mapOutsideLinks, type PageEnv, type State, sourceOf, type Tokens, wrapInLink } from "./links.ts";
+import { createToken, mapOutsideLinks, type PageEnv, type State, sourceOf, type Tokens, wrapInLink } from "./tokens.ts";
 
 const harnessPages = "docs/api/harness";
 

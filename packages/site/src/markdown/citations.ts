@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, mapOutsideLinks, type State, type Tokens, wrapInLink } from "./links.ts";
+import { createToken, mapOutsideLinks, type State, type Tokens, wrapInLink } from "./tokens.ts";
 
 /** The citation keys in PAPERS.md. Each row's anchor is its key in lower case. */
 function readKeys(root: string): string[] {

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken } from "./links.ts";
+import { createToken } from "./tokens.ts";
 
 export function insertCloneCommand(md: MarkdownRenderer, repositoryUrl: string | undefined): void {
   if (repositoryUrl === undefined) return;

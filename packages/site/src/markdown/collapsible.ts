@@ -1,6 +1,6 @@
 /** Turns the sections of long pages, such as the glossary, into an accordion with a filter above it. */
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, type PageEnv, type State, sourceOf, type Tokens } from "./links.ts";
+import { createToken, type PageEnv, type State, sourceOf, type Tokens } from "./tokens.ts";
 
 /** The pages, each with the noun for one of its sections. */
 const pages: Readonly<Record<string, { readonly noun: string; readonly hasFilter: boolean }>> = {

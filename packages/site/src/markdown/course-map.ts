@@ -4,7 +4,7 @@
  */
 import { readTracks, type TimedExercise } from "@workbook/grading/course";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, type PageEnv, sourceOf } from "./links.ts";
+import { createToken, type PageEnv, sourceOf } from "./tokens.ts";
 
 /** What the map shows of a track. */
 export interface TrackOnMap {

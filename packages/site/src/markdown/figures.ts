@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, type PageEnv, type State, sourceOf } from "./links.ts";
+import { createToken, type PageEnv, type State, sourceOf } from "./tokens.ts";
 
 /** A picture without a run shrinks only this far to fit its column. In a narrower one, it scrolls. */
 const minScale = 0.85;

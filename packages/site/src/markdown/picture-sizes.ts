@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
-import { type PageEnv, sourceOf } from "./links.ts";
+import { type PageEnv, sourceOf } from "./tokens.ts";
 
 export function sizePictures(md: MarkdownRenderer, root: string): void {
   md.core.ruler.push("picture-sizes", ({ tokens, env }) => {

@@ -1,7 +1,7 @@
 /** Inserts the workbench into lessons. */
 import type { MarkdownRenderer } from "vitepress";
-import { readBuggyProtocols } from "../workbench/build/broken-protocols.ts";
-import { createToken, type PageEnv, type State, sourceOf } from "./links.ts";
+import { readBuggyProtocols } from "../assets/build/broken-protocols.ts";
+import { createToken, type PageEnv, type State, sourceOf } from "./tokens.ts";
 
 /**
  * Inserts a workbench below the heading "Your task", below the instruction that follows "Break it on purpose", and

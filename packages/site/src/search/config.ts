@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Exercise } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
 import type { DefaultTheme, Plugin } from "vitepress";
-import { sourceOf } from "../markdown/links.ts";
+import { sourceOf } from "../markdown/tokens.ts";
 import { indexOptions, type Kind } from "./entry.ts";
 import { listApiNames, listApiTopics, listCommandNames, listCommandTopics, listLessonTopics } from "./labels.ts";
 import { type Section, splitIntoSections, toPlainText } from "./sections.ts";

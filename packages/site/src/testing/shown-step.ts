@@ -2,8 +2,8 @@
  * Which step a lesson's page shows after a grade. The checkpoint test compares it with the lesson, without a browser.
  */
 import type { RequirementRecord } from "@workbook/grading-core";
-import { GradeState } from "../workbench/grader/grade-state.ts";
-import type { WorkbenchExercise } from "../workbench/messages.ts";
+import { GradeState } from "../grader/grade-state.ts";
+import type { WorkbenchExercise } from "../grader/messages.ts";
 
 /** The number of the step at which the page opens, or `undefined` if it marks all as passed. */
 export function findStepOnPage(

@@ -1,8 +1,8 @@
 /** Gives a chapter's questions the behavior of a lesson's "What if?", and prints it like a lesson. */
-import printStyle from "../workbench/lesson/lesson-print.css?inline";
-import { printAnswersLast } from "../workbench/lesson/print-answers.ts";
-import { activateQuestions, watchAnswers } from "../workbench/lesson/what-if.ts";
-import { addStyle } from "../workbench/page/add-style.ts";
+import printStyle from "../lesson/lesson-print.css?inline";
+import { printAnswersLast } from "../lesson/print-answers.ts";
+import { activateQuestions, watchAnswers } from "../lesson/what-if.ts";
+import { addStyle } from "../page/add-style.ts";
 import style from "./chapter.css?inline";
 
 /** @param signal is aborted when the reader leaves the page */

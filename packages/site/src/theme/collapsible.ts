@@ -3,7 +3,7 @@
  */
 import { useData, useRouter } from "vitepress";
 import { defineComponent, h, onBeforeUnmount, onMounted, ref, watch } from "vue";
-import { openFolds } from "./open-folds.ts";
+import { openFolds } from "../page/open-folds.ts";
 
 const query = ref("");
 

@@ -2,7 +2,7 @@
 /** The course page's map: a lane for each track, with the reader's progress on it. */
 import { withBase } from "vitepress";
 import type { TrackOnMap } from "../markdown/course-map.ts";
-import { ContinueLink, formatProgress, OtherStarts, progressById, useNextExercise } from "./progress.ts";
+import { ContinueLink, formatProgress, OtherStarts, progressById, useNextExercise } from "../page/progress.ts";
 
 const { tracks } = defineProps<{ tracks: readonly TrackOnMap[] }>();
 const next = useNextExercise();

@@ -13,18 +13,18 @@ import {
   ref,
   watch,
 } from "vue";
-import { claimKey } from "../workbench/disk/access-key.ts";
-import { applyLayout, opensInSplitView, splitViewFailed } from "../workbench/lesson/lesson-view.ts";
-import { LessonWorkbench, LoadFailed } from "../workbench/lesson/lesson-workbench.ts";
-import { loadChunk } from "../workbench/page/lazy-load.ts";
-import { findDashboard } from "../workbench/page/storage.ts";
+import { applyLayout, opensInSplitView, splitViewFailed } from "../lesson/lesson-view.ts";
+import { LessonWorkbench, LoadFailed } from "../lesson/lesson-workbench.ts";
+import { claimKey } from "../page/access-key.ts";
+import { enlargePictures } from "../page/enlarge.ts";
+import { loadChunk } from "../page/lazy-load.ts";
+import { ContinueLink, trackProgress } from "../page/progress.ts";
+import { findDashboard } from "../page/storage.ts";
 import { openLinkedSections, printWholePages, SectionFilter } from "./collapsible.ts";
 import CourseMap from "./course-map.vue";
-import { enlargePictures } from "./enlarge.ts";
 import { GlossaryLink, openTermsInPlace } from "./glossary-link.ts";
 import { followMovedAnchors } from "./moved-anchors.ts";
 import NotFound from "./not-found.vue";
-import { ContinueLink, trackProgress } from "./progress.ts";
 import { keepPageInSidebar } from "./sidebar-scroll.ts";
 import "./look.css";
 import "./style.css";

@@ -3,7 +3,7 @@
  * shows two figures of one row at a time. The URL has the choice, as in `?left=2pc&right=saga#the-network-splits`.
  */
 import { getScrollOffset } from "vitepress";
-import { addStyle } from "../workbench/page/add-style.ts";
+import { addStyle } from "../page/add-style.ts";
 import style from "./side-by-side.css?inline";
 
 type Side = "left" | "right";

@@ -4,9 +4,9 @@
  */
 import { drawFigure, type Figure, plainCaption } from "@workbook/diagram/internal/figure";
 import { markLaterScenes } from "../lecture/scenes.ts";
+import { enlarge } from "../page/enlarge.ts";
+import { fetchEmbeddedRun } from "../page/run-in-picture.ts";
 import { prefersReducedMotion } from "../util.ts";
-import { fetchEmbeddedRun } from "../workbench/runs/run-in-picture.ts";
-import { enlarge } from "./enlarge.ts";
 import style from "./story-figure.css?inline";
 
 const template = `<style>${style}</style>

@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** The workbench: the editor, the result of the last grade, and the bar with the next thing to do. */
 import { computed, nextTick, onBeforeUnmount, onMounted, provide, ref, shallowRef, useId, watch } from "vue";
-import { followDisk, followTestsOnDisk } from "./disk/follow-disk.ts";
+import type { SourceLocation } from "../grader/source-locations.ts";
+import { addStyle } from "../page/add-style.ts";
+import { requestPersistence } from "../page/storage.ts";
 import FileTabs from "./editor/file-tabs.vue";
 import { OpenFiles } from "./editor/open-files.ts";
-import type { SourceLocation } from "./editor/source-locations.ts";
 import ActionBar from "./guidance/action-bar.vue";
 import BenchNotices from "./guidance/bench-notices.vue";
 import HintDrawer from "./guidance/hint-drawer.vue";
 import { type Action, findNextAction } from "./guidance/next-action.ts";
 import type { LessonPanes } from "./lesson/lesson-panes.ts";
-import { addStyle } from "./page/add-style.ts";
-import { requestPersistence } from "./page/storage.ts";
+import { useNextDestinations } from "./results/next-destinations.ts";
 import RequirementResults from "./results/requirement-results.vue";
 import ResultPane from "./results/result-pane.vue";
-import { useWaysOn } from "./results/way-on.ts";
 import EventStrip from "./runs/event-strip.vue";
 import runStyle from "./runs/run-view.css?inline";
 import { eventListener, locateEvent, type SelectedEvent } from "./runs/selected-event.ts";
+import { followDisk, followTestsOnDisk } from "./saving/follow-disk.ts";
 import MessageText from "./widgets/message-text.vue";
 import style from "./workbench.css?inline";
 import type { Workbench } from "./workbench.ts";
@@ -51,9 +51,9 @@ const stepRequirements = computed(() => {
   return requirements.filter(({ visibility }) => visibility !== "hidden");
 });
 
-const { ways } = useWaysOn(bench.exercise);
+const { destinations } = useNextDestinations(bench.exercise);
 const action = computed(() => {
-  const { text, brief = text, href } = ways.value[0]!;
+  const { text, brief = text, href } = destinations.value[0]!;
   const whenSolved: Action = { kind: "go", label: brief, run: () => location.assign(href) };
   return findNextAction(bench, { panes, atTests: atTests.value, whenSolved });
 });

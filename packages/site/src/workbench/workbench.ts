@@ -6,21 +6,21 @@
 
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { computed, shallowRef } from "vue";
+import { loadExercise, loadPrograms, programsProgress } from "../assets/assets.ts";
+import { download } from "../files/archive.ts";
+import { BrowserStore } from "../files/browser-store.ts";
+import { DiskStore } from "../files/disk/disk-store.ts";
+import { areFilesEqual, type Files } from "../files/drafts.ts";
+import { type Experiment, loadExperiment } from "../files/experiments.ts";
+import type { FileStore } from "../files/file-store.ts";
+import { LearnerFiles } from "../files/learner-files.ts";
+import { openStore } from "../files/open-store.ts";
+import { GradeState } from "../grader/grade-state.ts";
+import { BrowserGrader, type GraderEvent } from "../grader/grader.ts";
+import { LiveRun } from "../grader/live-run.ts";
+import type { BundleResult, WorkbenchExercise } from "../grader/messages.ts";
+import { acceptsOwnTests, OwnTests } from "../grader/own-tests.ts";
 import { describeProblem, SiteError } from "../supervision/problem.ts";
-import { loadExercise, loadPrograms, programsProgress } from "./assets.ts";
-import { DiskStore } from "./disk/disk-store.ts";
-import { download } from "./files/archive.ts";
-import { BrowserStore } from "./files/browser-store.ts";
-import { areFilesEqual, type Files } from "./files/drafts.ts";
-import { type Experiment, loadExperiment } from "./files/experiments.ts";
-import type { FileStore } from "./files/file-store.ts";
-import { LearnerFiles } from "./files/learner-files.ts";
-import { openStore } from "./files/open-store.ts";
-import { GradeState } from "./grader/grade-state.ts";
-import { BrowserGrader, type GraderEvent } from "./grader/grader.ts";
-import { acceptsOwnTests, OwnTests } from "./grader/own-tests.ts";
-import type { BundleResult, WorkbenchExercise } from "./messages.ts";
-import { LiveRun } from "./runs/live-run.ts";
 
 const retryAction = "grade again";
 

@@ -6,11 +6,11 @@ import type { RequirementRecord } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
-import { buildWorkbenchExercise } from "../../src/workbench/build/exercise.ts";
-import { buildWorkerScript } from "../../src/workbench/build/programs.ts";
-import type { Bundler } from "../../src/workbench/bundler/bundler.ts";
-import type { BrowserGrader, GraderPrograms } from "../../src/workbench/grader/grader.ts";
-import type { FromGrader } from "../../src/workbench/messages.ts";
+import { buildWorkbenchExercise } from "../../src/assets/build/exercise.ts";
+import { buildWorkerScript } from "../../src/assets/build/programs.ts";
+import type { Bundler } from "../../src/bundler/bundler.ts";
+import type { BrowserGrader, GraderPrograms } from "../../src/grader/grader.ts";
+import type { FromGrader } from "../../src/grader/messages.ts";
 
 const workbench = fileURLToPath(new URL("../../src/workbench", import.meta.url));
 const wasm = createRequire(import.meta.url).resolve("esbuild-wasm/esbuild.wasm");

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { readBlackBoxes } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
-import { extractSources, extractTests } from "../../src/workbench/files/archive.ts";
+import { extractSources, extractTests } from "../../src/files/archive.ts";
 import { findRun, openFileMenu, openLesson, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { longWait } from "./waits.ts";

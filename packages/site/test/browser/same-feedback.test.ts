@@ -21,7 +21,7 @@ import { watchedPage } from "./watched-page.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
 /** What a host says, in the words that all of them share. */
-interface Said {
+interface Feedback {
   readonly headline: string | undefined;
   readonly mustHold: readonly string[];
   readonly situation: string | undefined;
@@ -47,7 +47,7 @@ const findAll = (text: string, pattern: RegExp) =>
   [...text.replaceAll("`", "").matchAll(pattern)].map(([, found]) => found!.trim());
 
 /** A text report also lists the events that break a rule, which the site marks in its figure. */
-function readThreeLines(text: string): Omit<Said, "hints"> {
+function readThreeLines(text: string): Omit<Feedback, "hints"> {
   return {
     headline: findAll(text, /^ *✗ (.*)/gm)[0],
     mustHold: findAll(text.replace(/; see [^)]*\)/, ")"), /^ *((?:What must hold|And): .*)/gm),
@@ -55,7 +55,7 @@ function readThreeLines(text: string): Omit<Said, "hints"> {
   };
 }
 
-function askTerminal(id: string): Said {
+function askTerminal(id: string): Feedback {
   const { out } = runNode(home, ...command, "grade", id);
   const question = (name: string) =>
     readHints(root, id)
@@ -70,7 +70,7 @@ function askTerminal(id: string): Said {
   };
 }
 
-async function askVitest(id: string, name: string): Promise<Said> {
+async function askVitest(id: string, name: string): Promise<Feedback> {
   ui = recordOutput(spawn(process.execPath, [...command, "grade", id, "--ui"], { cwd: home }));
   const [url] = /http\S+/.exec(String(await once(ui.stdout!, "data")))!;
   const { page } = await watchedPage(visit.browser, { height: 720 });
@@ -94,7 +94,7 @@ async function askVitest(id: string, name: string): Promise<Said> {
   };
 }
 
-async function askSite(id: string, files: Files): Promise<Said> {
+async function askSite(id: string, files: Files): Promise<Feedback> {
   const { page } = await watchedPage(visit.browser);
   await page.goto(visit.site.at(`/exercises/${id}/`));
   const { bench, summary } = await openWorkbench(page);

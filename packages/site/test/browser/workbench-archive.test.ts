@@ -10,7 +10,7 @@ import { collectClass } from "@workbook/classroom";
 import { createTempFolder } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { writeArchive } from "../../../workbook/src/commands/pack.ts";
-import { createArchive, extractSources } from "../../src/workbench/files/archive.ts";
+import { createArchive, extractSources } from "../../src/files/archive.ts";
 
 const task = "00-warm-up";
 const files = new Map([

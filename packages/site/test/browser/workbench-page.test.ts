@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
+import { extractSources } from "../../src/files/archive.ts";
 import type { ServedSite } from "../../src/testing/built-site.ts";
-import { extractSources } from "../../src/workbench/files/archive.ts";
 import { findA11yViolations } from "./accessibility.ts";
 import {
   findRun,

@@ -5,10 +5,10 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { startInSandbox } from "../../src/workbench/grader/sandbox.ts";
+import type { startInSandbox } from "../../src/grader/sandbox.ts";
 import { launch } from "./evidence.ts";
 
-const sandbox = fileURLToPath(new URL("../../src/workbench/grader/sandbox.ts", import.meta.url));
+const sandbox = fileURLToPath(new URL("../../src/grader/sandbox.ts", import.meta.url));
 
 let browser: Browser;
 let server: Server;

@@ -3,10 +3,10 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import type * as Drafts from "../../src/workbench/files/drafts.ts";
+import type * as Drafts from "../../src/files/drafts.ts";
 import { launch } from "./evidence.ts";
 
-const source = fileURLToPath(new URL("../../src/workbench/files/drafts.ts", import.meta.url));
+const source = fileURLToPath(new URL("../../src/files/drafts.ts", import.meta.url));
 const exercise = "00-warm-up";
 /** The globals of a page that can read and write drafts. */
 type Globals = { readonly drafts: typeof Drafts };

@@ -2,8 +2,8 @@
 import { type Diagnostic, forEachDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { type EditorState, StateEffect, StateField, type Text, type TransactionSpec } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, WidgetType } from "@codemirror/view";
+import { type SourceLocation, splitAtLocations } from "../../grader/source-locations.ts";
 import type { EventBadge, RunLine } from "../runs/selected-event.ts";
-import { type SourceLocation, splitAtLocations } from "./source-locations.ts";
 
 export interface Mark {
   readonly location: SourceLocation;

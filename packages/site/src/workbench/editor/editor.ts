@@ -9,11 +9,11 @@ import { Annotation, Compartment, EditorState, type Extension, Prec, StateField 
 import { Decoration, EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 import type { RunLine } from "../runs/selected-event.ts";
 import { type Mark, runMarks, showMarks, showRunLines, toOffset } from "./editor-marks.ts";
 import type { Focus } from "./kept-focus.ts";
 import { replaceText, resettableHistory } from "./replace-text.ts";
-import type { SourceLocation } from "./source-locations.ts";
 
 /** Colours are CSS variables, so the editor follows the site's light and dark themes. */
 const highlighting = HighlightStyle.define([

@@ -2,7 +2,6 @@
 /** The file menu: download, open, reset, add and delete files, and restore earlier versions. */
 
 import { computed, ref, watch } from "vue";
-import { errorMessage } from "../../util.ts";
 import {
   type ChosenFile,
   extractProgress,
@@ -10,9 +9,10 @@ import {
   extractTests,
   isArchive,
   listExercises,
-} from "../files/archive.ts";
-import { backupName, downloadBackup, restoreBackup } from "../files/backup.ts";
-import type { Files } from "../files/drafts.ts";
+} from "../../files/archive.ts";
+import type { Files } from "../../files/drafts.ts";
+import { errorMessage } from "../../util.ts";
+import { backupName, downloadBackup, restoreBackup } from "../saving/backup.ts";
 import type { Workbench } from "../workbench.ts";
 
 const { bench, atTests } = defineProps<{ bench: Workbench; atTests: boolean }>();

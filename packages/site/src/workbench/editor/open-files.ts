@@ -1,15 +1,15 @@
 /** The editor's tabs: which files there are, and which one is shown. */
 import { isSameCode } from "@workbook/grading/internal/work-state";
 import { computed, type Ref, ref, watch } from "vue";
-import { type Files, withoutLabels } from "../files/drafts.ts";
+import { type Files, withoutLabels } from "../../files/drafts.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
+import { listTodos } from "../../grader/todos.ts";
 import { addLanguageService } from "../language/start.ts";
 import { listRunLines, locateEvent, type SelectedEvent } from "../runs/selected-event.ts";
 import type { Workbench } from "../workbench.ts";
 import { Editor, type EditorFile, type EditorSettings } from "./editor.ts";
 import { createMarks } from "./editor-marks.ts";
 import { keepFocus } from "./kept-focus.ts";
-import type { SourceLocation } from "./source-locations.ts";
-import { listTodos } from "./todos.ts";
 
 /** The files are compiled after this long without a keystroke. */
 const debounceMs = 600;

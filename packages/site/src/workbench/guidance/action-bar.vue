@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The bar below the editor: where the learner stands, and the primary button. */
 import { computed } from "vue";
-import { listTodos } from "../editor/todos.ts";
-import { downloadBackup } from "../files/backup.ts";
-import { describeSaveStatus } from "../files/save-status.ts";
+import { listTodos } from "../../grader/todos.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import { summarizeGrade } from "../results/grade-summary.ts";
 import RequirementResults from "../results/requirement-results.vue";
+import { downloadBackup } from "../saving/backup.ts";
+import { describeSaveStatus } from "../saving/save-status.ts";
 import DropDown from "../widgets/drop-down.vue";
 import type { Workbench } from "../workbench.ts";
 import type { Action } from "./next-action.ts";

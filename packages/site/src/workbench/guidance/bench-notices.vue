@@ -4,12 +4,12 @@
  * in the course.
  */
 import { computed } from "vue";
-import DiskNotices from "../disk/disk-notices.vue";
-import { DiskStore } from "../disk/disk-store.ts";
-import type { SourceLocation } from "../editor/source-locations.ts";
-import BrowserNotices from "../files/browser-notices.vue";
-import { BrowserStore } from "../files/browser-store.ts";
-import { findDashboard } from "../page/storage.ts";
+import { BrowserStore } from "../../files/browser-store.ts";
+import { DiskStore } from "../../files/disk/disk-store.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
+import { findDashboard } from "../../page/storage.ts";
+import BrowserNotices from "../saving/browser-notices.vue";
+import DiskNotices from "../saving/disk-notices.vue";
 import LinkedMessage from "../widgets/linked-message.vue";
 import type { Workbench } from "../workbench.ts";
 

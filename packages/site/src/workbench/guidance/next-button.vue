@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The page's primary (yellow) button. In a lesson, Ctrl+Enter presses it wherever the focus is. */
 import { onBeforeUnmount, onMounted } from "vue";
-import { isSplitView } from "../lesson/lesson-view.ts";
+import { isSplitView } from "../../lesson/lesson-view.ts";
 import type { Action } from "./next-action.ts";
 
 const { action, hasShortcut } = defineProps<{ action: Action; hasShortcut: boolean }>();

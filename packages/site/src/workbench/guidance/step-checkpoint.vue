@@ -4,9 +4,9 @@
  * hint, and the goal of a step that repeats an earlier exercise.
  */
 import { computed, ref, shallowRef } from "vue";
+import { loadCheckpoints } from "../../assets/assets.ts";
+import { areFilesEqual, type Files } from "../../files/drafts.ts";
 import { describeProblem } from "../../supervision/problem.ts";
-import { loadCheckpoints } from "../assets.ts";
-import { areFilesEqual, type Files } from "../files/drafts.ts";
 import FileChanges from "../widgets/file-changes.vue";
 import { revealOpened } from "../widgets/reveal.ts";
 import type { Workbench } from "../workbench.ts";

@@ -5,8 +5,8 @@
 import type { Extension } from "@codemirror/state";
 import { type EditorView, type Panel, showPanel } from "@codemirror/view";
 import { type Ref, watch } from "vue";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 import { replaceDiagnostics } from "../editor/editor-marks.ts";
-import type { SourceLocation } from "../editor/source-locations.ts";
 import type { Project, TypeProblem } from "./protocol.ts";
 
 /** Type errors, and the texts that they were found in. */

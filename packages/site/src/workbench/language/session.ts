@@ -1,9 +1,9 @@
 /** Connects a workbench's editor to the language service, and keeps its type errors up to date. */
 import type { Extension } from "@codemirror/state";
 import { computed, onScopeDispose, type Ref, shallowRef, watch } from "vue";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 import type { Editor, EditorFile } from "../editor/editor.ts";
 import { createMarks } from "../editor/editor-marks.ts";
-import type { SourceLocation } from "../editor/source-locations.ts";
 import type { Workbench } from "../workbench.ts";
 import { ask, loadLanguage } from "./client.ts";
 import { completion } from "./completion.ts";

@@ -3,7 +3,7 @@
  * the grader.
  */
 import { computed, getCurrentScope, ref, watch } from "vue";
-import { loadPrograms } from "../assets.ts";
+import { loadPrograms } from "../../assets/assets.ts";
 import type { EditorSession } from "./session.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** An experiment in the split view: the reader breaks their own solution, grades it, and undoes the change. */
 import { computed, shallowRef, watch } from "vue";
-import { areFilesEqual, type Files, isStringRecord } from "../files/drafts.ts";
-import { readStored, writeStored } from "../page/storage.ts";
+import { areFilesEqual, type Files, isStringRecord } from "../../files/drafts.ts";
+import { readStored, writeStored } from "../../page/storage.ts";
 import type { Workbench } from "../workbench.ts";
 import type { LessonPart } from "./lesson-parts.ts";
 

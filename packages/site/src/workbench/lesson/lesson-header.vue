@@ -5,11 +5,11 @@
  */
 import { type DefaultTheme, useData, withBase } from "vitepress";
 import { computed } from "vue";
-import { formatBriefProgress, listExercises, progressById } from "../../theme/progress.ts";
+import { showSinglePage } from "../../lesson/lesson-view.ts";
+import { formatBriefProgress, listExercises, progressById } from "../../page/progress.ts";
 import DropDown from "../widgets/drop-down.vue";
 import type { LessonPanes } from "./lesson-panes.ts";
 import { linkTo } from "./lesson-position.ts";
-import { showSinglePage } from "./lesson-view.ts";
 
 const { panes, exercise } = defineProps<{ panes: LessonPanes; exercise: string }>();
 const { site, theme, isDark } = useData<DefaultTheme.Config>();

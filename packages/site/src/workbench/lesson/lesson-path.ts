@@ -3,7 +3,7 @@
  * at "What if?".
  */
 import { computed, shallowRef, watch } from "vue";
-import { readStored, writeStored } from "../page/storage.ts";
+import { readStored, writeStored } from "../../page/storage.ts";
 import type { LessonPart } from "./lesson-parts.ts";
 import type { LessonPosition } from "./lesson-position.ts";
 

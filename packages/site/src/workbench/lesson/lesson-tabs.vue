@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The tabs of the left pane. Result says whether the open step passes. */
 import { computed, onBeforeUnmount, onMounted } from "vue";
+import { isSplitView, showSinglePage } from "../../lesson/lesson-view.ts";
 import type { LessonPanes, Tab } from "./lesson-panes.ts";
-import { isSplitView, showSinglePage } from "./lesson-view.ts";
 
 const { panes } = defineProps<{ panes: LessonPanes }>();
 const { bench, tab: current, rules, phone } = panes;

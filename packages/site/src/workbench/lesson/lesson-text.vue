@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** One part of a lesson, with links to the next part and to the reference. */
 import { computed, onBeforeUnmount, onMounted, provide, ref, watchPostEffect } from "vue";
-import WaysOn from "../results/ways-on.vue";
+import { restoreAnswers } from "../../lesson/what-if.ts";
+import NextDestinations from "../results/next-destinations.vue";
 import { eventListener } from "../runs/selected-event.ts";
 import type { LessonPanes } from "./lesson-panes.ts";
 import type { LessonPart } from "./lesson-parts.ts";
@@ -9,7 +10,6 @@ import { listEnding } from "./lesson-path.ts";
 import { linkTo } from "./lesson-position.ts";
 import RepeatedStep from "./repeated-step.vue";
 import StepRun from "./step-run.vue";
-import { restoreAnswers } from "./what-if.ts";
 
 const referenceTitle = /^(The (rules|messages|commands|interface)$|What you can call|What's fixed|How your code)/;
 
@@ -78,7 +78,7 @@ onBeforeUnmount(() => observer.disconnect());
     </Teleport>
     <div v-if="part.caption" class="vp-doc about-run" v-html="part.caption" />
     <div v-if="isLastStop && panes.bench.value?.results.isSolved.value" class="acts">
-      <WaysOn :exercise="panes.bench.value.exercise" />
+      <NextDestinations :exercise="panes.bench.value.exercise" />
     </div>
     <div v-else class="acts">
       <a v-if="next" :href="linkTo(next)">

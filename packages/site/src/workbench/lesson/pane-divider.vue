@@ -4,7 +4,7 @@
  * click resets it.
  */
 import { onBeforeUnmount, onMounted, ref } from "vue";
-import { readStored, removeStored, writeStored } from "../page/storage.ts";
+import { readStored, removeStored, writeStored } from "../../page/storage.ts";
 
 const storageName = "reading-width";
 /** Widths are in percent of the window's, so that they suit a window of another size. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Offers the finished code of a step that repeats an earlier exercise. */
 import { defineAsyncComponent } from "vue";
+import { showEditor } from "../../lesson/lesson-view.ts";
 import type { Workbench } from "../workbench.ts";
-import { showEditor } from "./lesson-view.ts";
 
 defineProps<{ bench: Workbench | undefined; step: number }>();
 const StepCheckpoint = defineAsyncComponent(() => import("../guidance/step-checkpoint.vue"));

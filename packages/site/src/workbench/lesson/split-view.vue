@@ -5,23 +5,7 @@
  */
 import { useData, useRouter } from "vitepress";
 import { type Component, computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";
-import { openFolds } from "../../theme/open-folds.ts";
-import type { Action } from "../guidance/next-action.ts";
-import NextButton from "../guidance/next-button.vue";
-import { addStyle } from "../page/add-style.ts";
-import { loadChunk, wasReloadedFor } from "../page/lazy-load.ts";
-import { findDashboard, readStored } from "../page/storage.ts";
-import EventStrip from "../runs/event-strip.vue";
-import runStyle from "../runs/run-view.css?inline";
-import LessonHeader from "./lesson-header.vue";
-import layoutStyle from "./lesson-layout.css?inline";
-import { LessonPanes } from "./lesson-panes.ts";
-import { splitLesson } from "./lesson-parts.ts";
-import { toAnchor } from "./lesson-position.ts";
-import printStyle from "./lesson-print.css?inline";
-import LessonTabs from "./lesson-tabs.vue";
-import textStyle from "./lesson-text.css?inline";
-import LessonText from "./lesson-text.vue";
+import printStyle from "../../lesson/lesson-print.css?inline";
 import {
   applyLayout,
   isSplitView,
@@ -33,11 +17,27 @@ import {
   wantsEditor,
   wasEditorOpen,
   watchHistory,
-} from "./lesson-view.ts";
-import { LoadFailed } from "./lesson-workbench.ts";
+} from "../../lesson/lesson-view.ts";
+import { LoadFailed } from "../../lesson/lesson-workbench.ts";
+import { printAnswersLast } from "../../lesson/print-answers.ts";
+import { activateQuestions, updatePlayerThemes, watchAnswers } from "../../lesson/what-if.ts";
+import { addStyle } from "../../page/add-style.ts";
+import { loadChunk, wasReloadedFor } from "../../page/lazy-load.ts";
+import { openFolds } from "../../page/open-folds.ts";
+import { findDashboard, readStored } from "../../page/storage.ts";
+import type { Action } from "../guidance/next-action.ts";
+import NextButton from "../guidance/next-button.vue";
+import EventStrip from "../runs/event-strip.vue";
+import runStyle from "../runs/run-view.css?inline";
+import LessonHeader from "./lesson-header.vue";
+import layoutStyle from "./lesson-layout.css?inline";
+import { LessonPanes } from "./lesson-panes.ts";
+import { splitLesson } from "./lesson-parts.ts";
+import { toAnchor } from "./lesson-position.ts";
+import LessonTabs from "./lesson-tabs.vue";
+import textStyle from "./lesson-text.css?inline";
+import LessonText from "./lesson-text.vue";
 import PaneDivider from "./pane-divider.vue";
-import { printAnswersLast } from "./print-answers.ts";
-import { activateQuestions, updatePlayerThemes, watchAnswers } from "./what-if.ts";
 
 const { exercise } = defineProps<{ exercise: string }>();
 const router = useRouter();
@@ -107,7 +107,7 @@ watch([anchor, isSplitView, hasLayout], reveal, { flush: "post" });
 
 /** Opens the page's editor as soon as the exercise's folder on disk has work in it, such as a save from an IDE. */
 async function followFolder(): Promise<void> {
-  const { watchForWork } = await import("../files/open-store.ts");
+  const { watchForWork } = await import("../../files/open-store.ts");
   const onWork = () => {
     if (isSplitView.value && !bench.value) reopening ??= reopen();
   };
@@ -215,4 +215,4 @@ function onClick(event: MouseEvent): void {
   </div>
 </template>
 
-<style src="./what-if.css"></style>
+<style src="../../lesson/what-if.css"></style>

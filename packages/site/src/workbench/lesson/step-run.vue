@@ -2,8 +2,8 @@
 /** The run that a part of a lesson is about: a board, or the static picture if it embeds no run. */
 import type { NarratedRun } from "@workbook/diagram/board";
 import { computed, shallowRef } from "vue";
+import { fetchEmbeddedRun } from "../../page/run-in-picture.ts";
 import { prefersReducedMotion } from "../../util.ts";
-import { fetchEmbeddedRun } from "../runs/run-in-picture.ts";
 import RunView from "../runs/run-view.vue";
 import type { LessonPart } from "./lesson-parts.ts";
 

@@ -2,9 +2,9 @@
 /** A failure in three lines: what went wrong, what must hold, and the situation. Likely oversights follow. */
 import { slipLabel, todoAdvice } from "@workbook/grading/feedback";
 import { computed } from "vue";
-import type { SourceLocation } from "../editor/source-locations.ts";
-import { splitPrompt } from "../editor/todos.ts";
-import type { RequirementResult } from "../messages.ts";
+import type { RequirementResult } from "../../grader/messages.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
+import { splitPrompt } from "../../grader/todos.ts";
 import LinkedMessage from "../widgets/linked-message.vue";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";

@@ -2,22 +2,22 @@
 /** A step that passes: what holds now and why, and then the next step or the end of the exercise. */
 import { listHiddenFindings, summarizeProof } from "@workbook/grading/feedback";
 import { computed, ref } from "vue";
-import type { StepResult } from "../grader/grade-state.ts";
+import type { StepResult } from "../../grader/grade-state.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
 import { describeProofBriefly, summarizeGrade } from "./grade-summary.ts";
+import { useNextDestinations } from "./next-destinations.ts";
 import NextStep from "./next-step.vue";
 import SolvedExercise from "./solved-exercise.vue";
 import StepLessons from "./step-lessons.vue";
 import StepReplay from "./step-replay.vue";
-import { useWaysOn } from "./way-on.ts";
 
 const { bench, step } = defineProps<{ bench: Workbench; panes: LessonPanes; step: StepResult }>();
 defineEmits<{ tests: [] }>();
 const { isOutdated, isGrading, results, files } = bench;
 const { byId, isSolved, nextIndex } = results;
-const { ending } = useWaysOn(bench.exercise);
+const { ending } = useNextDestinations(bench.exercise);
 const number = computed(() => results.steps.value.findIndex(({ title }) => title === step.title) + 1);
 const passed = computed(() => step.requirements.filter(({ id }) => byId.get(id)?.record.status === "passed"));
 const hiddenFindings = computed(() => listHiddenFindings(bench.exercise.steps, results.listRecords(), number.value));

@@ -2,9 +2,9 @@
 /** A diff of the learner's files against the reference solution, which is loaded on demand. */
 
 import { ref, shallowRef } from "vue";
+import { loadReference } from "../../assets/assets.ts";
+import type { Files } from "../../files/drafts.ts";
 import { describeProblem } from "../../supervision/problem.ts";
-import { loadReference } from "../assets.ts";
-import type { Files } from "../files/drafts.ts";
 import FileChanges from "../widgets/file-changes.vue";
 import { revealOpened } from "../widgets/reveal.ts";
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A list of requirements with their results. Clicking a failed one shows its failure. */
 
-import type { RequirementInfo } from "../messages.ts";
+import type { RequirementInfo } from "../../grader/messages.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What the last grade says: a failure with its run, a step that passes, or the end of the exercise. */
 import { computed, ref, watch } from "vue";
-import type { SourceLocation } from "../editor/source-locations.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import RunBoard from "../runs/run-board.vue";
 import RunView from "../runs/run-view.vue";

@@ -4,13 +4,13 @@
 import { summarizeProof } from "@workbook/grading/feedback";
 import { withBase } from "vitepress";
 import { computed } from "vue";
-import { hasReference } from "../assets.ts";
+import { hasReference } from "../../assets/assets.ts";
 import type { LessonPart } from "../lesson/lesson-parts.ts";
 import { linkTo } from "../lesson/lesson-position.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
+import NextDestinations from "./next-destinations.vue";
 import ReferenceChanges from "./reference-changes.vue";
-import WaysOn from "./ways-on.vue";
 
 const { bench } = defineProps<{ bench: Workbench; nextPart: LessonPart | undefined }>();
 defineEmits<{ tests: [] }>();
@@ -25,7 +25,7 @@ const count = (number: number, one: string, several = `${one}s`) =>
   <section class="report solved" aria-label="What was proved">
     <div class="acts">
       <a v-if="nextPart?.isExperiment" :href="linkTo(nextPart)">{{ nextPart.title }}</a>
-      <WaysOn :exercise="bench.exercise" />
+      <NextDestinations :exercise="bench.exercise" />
       <a v-if="practice?.hasQuestions" href="#what-if">Answer “What if?”</a>
       <a v-if="practice?.hasHunts" :href="withBase(`/hunts.html#${id}`)">Hunt a bug</a>
       <button v-if="bench.tests" type="button" @click="$emit('tests')">Write your own schedule</button>

@@ -6,12 +6,12 @@
  * otherwise the picture's run.
  */
 import { computed, onBeforeUnmount, onMounted, shallowRef, watch } from "vue";
-import type { StepResult } from "../grader/grade-state.ts";
-import type { ReplayedRun, ReplayRequest } from "../messages.ts";
-import { LiveRun } from "../runs/live-run.ts";
+import type { StepResult } from "../../grader/grade-state.ts";
+import { LiveRun } from "../../grader/live-run.ts";
+import type { ReplayedRun, ReplayRequest } from "../../grader/messages.ts";
+import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "../../grader/schedules.ts";
+import { fetchMetadata } from "../../page/run-in-picture.ts";
 import RunBoard from "../runs/run-board.vue";
-import { fetchMetadata } from "../runs/run-in-picture.ts";
-import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "../runs/schedules.ts";
 import type { Workbench } from "../workbench.ts";
 
 const { bench, step, picture } = defineProps<{ bench: Workbench; step: StepResult; picture: string | undefined }>();

@@ -2,8 +2,8 @@
 /** The verdict on the learner's own tests, and what to fix next. */
 import { withBase } from "vitepress";
 import { computed } from "vue";
-import type { SourceLocation } from "../editor/source-locations.ts";
-import type { OwnTests } from "../grader/own-tests.ts";
+import type { OwnTests } from "../../grader/own-tests.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 import LinkedMessage from "../widgets/linked-message.vue";
 import MessageText from "../widgets/message-text.vue";
 

@@ -5,8 +5,8 @@
 
 import type { PlayedRun } from "@workbook/adversary/play";
 import { computed, ref, shallowRef, watch } from "vue";
+import type { LiveRun } from "../../grader/live-run.ts";
 import CallView from "../widgets/call-view.vue";
-import type { LiveRun } from "./live-run.ts";
 import RunView from "./run-view.vue";
 
 /** The slot is the caption. A status such as "this run passes" replaces it, unless `isReplay` is set. */

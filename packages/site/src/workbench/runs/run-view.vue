@@ -7,7 +7,7 @@ import { type Move, type NarratedRun, RunPlayer } from "@workbook/diagram/board"
 import type { Choice } from "@workbook/harness";
 import { useData } from "vitepress";
 import { inject, onBeforeUnmount, onMounted, ref, watch } from "vue";
-import { enlarge } from "../../theme/enlarge.ts";
+import { enlarge } from "../../page/enlarge.ts";
 import AnomalyFigure from "./anomaly-figure.vue";
 import { eventListener, pickOpeningRow } from "./selected-event.ts";
 

@@ -5,7 +5,7 @@
  */
 import type { NarratedRun } from "@workbook/diagram/board";
 import type { InjectionKey } from "vue";
-import type { SourceLocation } from "../editor/source-locations.ts";
+import type { SourceLocation } from "../../grader/source-locations.ts";
 
 export interface SelectedEvent {
   readonly run: NarratedRun;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A diff between two sets of files, such as the starter and the learner's. */
 import { computed } from "vue";
-import { diffFiles } from "../files/diff.ts";
-import type { Files } from "../files/drafts.ts";
+import { diffFiles } from "../../files/diff.ts";
+import type { Files } from "../../files/drafts.ts";
 
 const { before, after } = defineProps<{ before: Files; after: Files }>();
 const files = computed(() => diffFiles(before, after));

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A message whose source locations link into the editor. */
 import { computed } from "vue";
-import { type SourceLocation, splitAtLocations } from "../editor/source-locations.ts";
+import { type SourceLocation, splitAtLocations } from "../../grader/source-locations.ts";
 import MessageText from "./message-text.vue";
 
 const { message } = defineProps<{ message: string }>();

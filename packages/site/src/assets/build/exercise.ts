@@ -1,0 +1,98 @@
+/** Packages an exercise for the workbench: its files, and its requirements compiled for the grader worker. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { placeholders } from "@workbook/compiler";
+import { type BundleMap, decodeLineMap } from "@workbook/compiler/browser";
+import { listNames } from "@workbook/compiler/internal/file-names";
+import { findPractice } from "@workbook/course/internal/practice";
+import { readExercise, readHints } from "@workbook/grading";
+import { countCheckpoints } from "@workbook/grading/checkpoints";
+import { readLesson, readRelease, readSources, readTracks, versionOf } from "@workbook/grading/course";
+import { hashVisibleRequirements, withEditionFormat } from "@workbook/grading/edition";
+import { isCourseFile } from "@workbook/grading/report-text";
+import { hashTests } from "@workbook/workbook/internal/site/exercise-sources";
+import { type BuildOptions, build } from "esbuild";
+import type { WorkbenchExercise } from "../../grader/messages.ts";
+import { packageNames } from "../../grader-worker/package-names.ts";
+import { readOuterModules } from "./outer-modules.ts";
+
+/** Includes every requirement that this edition has. A class's edition has no hidden ones. */
+export async function buildWorkbenchExercise(root: string, id: string): Promise<WorkbenchExercise> {
+  const folder = join(root, "exercises", id);
+  const tests = ["test", "grading"]
+    .flatMap((part) => listTestFiles(join(folder, part)).map((name) => `exercises/${id}/${part}/${name}`))
+    .filter((path) => isCourseFile(root, join(root, path)));
+  const { steps = [], citations, guarantees, hiddenPoints, deliverAfterRestart } = readExercise(root, id);
+  const { rules, situations } = readLesson(root, id);
+
+  return {
+    id,
+    steps,
+    citations,
+    guarantees,
+    rules,
+    situations,
+    deliverAfterRestart,
+    hiddenPoints,
+    hints: readHints(root, id),
+    checkpointCount: countCheckpoints(root, id),
+    practice: findPractice(root, id),
+    tracks: readTracks(root).map(({ name, summary, exercises }) => ({
+      name,
+      summary,
+      exercises: exercises.map(({ id, title, optional, prerequisites }) => ({ id, title, optional, prerequisites })),
+    })),
+    version: versionOf(root),
+    edition: withEditionFormat({ ...readRelease(root), requirements: hashVisibleRequirements(root, id) }),
+    testsHash: hashTests(root, id),
+    starter: readSources(join(folder, "starter")),
+    given: readSources(join(folder, "given")),
+    outer: await readOuterModules(root, id),
+    tests: await Promise.all(
+      tests.map(async (source) => ({
+        source,
+        ...(await bundleForGrader(root, { entryPoints: [join(root, source)] })),
+      })),
+    ),
+  };
+}
+
+/** The reference solution by path below `src`; `undefined` in an edition without solutions. */
+export function readReference(root: string, id: string): Readonly<Record<string, string>> | undefined {
+  const folder = join(root, "solutions", id, "src");
+  return existsSync(folder) ? readSources(folder) : undefined;
+}
+
+function listTestFiles(folder: string): string[] {
+  if (!existsSync(folder)) return [];
+  const names = listNames(folder).filter((name) => name.endsWith(".test.ts"));
+  return names.sort();
+}
+
+/** Bundles code for the grader worker. Packages that the worker already has stay external. */
+export async function bundleForGrader(
+  root: string,
+  entry: Pick<BuildOptions, "entryPoints" | "stdin">,
+): Promise<{ code: string; map: BundleMap }> {
+  const { outputFiles } = await build({
+    ...entry,
+    absWorkingDir: root,
+    bundle: true,
+    write: false,
+    outfile: "tests.js",
+    sourcemap: "external",
+    minify: true,
+    keepNames: true,
+    format: "cjs",
+    platform: "browser",
+    target: "es2023",
+    legalComments: "none",
+    logLevel: "silent",
+    external: [...packageNames],
+    plugins: [placeholders()],
+  });
+
+  const readOutput = (suffix: string) => outputFiles.find(({ path }) => path.endsWith(suffix))?.text ?? "";
+  const nameSource = (path: string) => (path.startsWith("exercises/") ? path : undefined);
+  return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource) };
+}
