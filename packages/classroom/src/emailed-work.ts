@@ -51,18 +51,19 @@ export async function storeEmailedWork(folder: ClassFolder, files: readonly stri
   const shortTask = task && abbreviateTask(task);
 
   const arrivals = listArrivals(folder);
-  const known = arrivals.find(
-    (one) => one.student === student && one.hash === hash && one.task === (shortTask ?? one.task),
+  const ownArrivals = arrivals.filter(
+    (arrival) => arrival.student === student && matchesIfSet(shortTask, arrival.task),
   );
-  const copies = arrivals.filter(
-    (one) => !one.isWithdrawn && (isLoose ? one.hash === hash : hasSameContents(one.hash, hash)),
-  );
-  const holders = copies.flatMap((one) => one.student ?? one.covers?.students ?? []).filter((id) => id !== student);
+  const known = ownArrivals.find((arrival) => arrival.hash === hash);
+
+  const isCopy = (arrival: StoredDownload) => (isLoose ? arrival.hash === hash : hasSameContents(arrival.hash, hash));
+  const copies = arrivals.filter((arrival) => !arrival.isWithdrawn && isCopy(arrival));
+  const holders = copies.flatMap((copy) => copy.student ?? copy.covers?.students ?? []).filter((id) => id !== student);
   if (known && !known.isWithdrawn) return { path: known.path, isNew: false, holders };
 
   const key = known?.key ?? `works/${sha256(`${student} ${task} ${hash}`, 12)}`;
   const path = join(folder.downloads, key, isLoose ? "emailed.zip" : basename(file));
-  const at = Math.max(statSync(file).mtimeMs, ...arrivals.map((one) => one.at + 1));
+  const at = Math.max(statSync(file).mtimeMs, ...arrivals.map((arrival) => arrival.at + 1));
   updateHistory(folder, ({ downloads }) => {
     downloads[key] = { at, hash, student, task: shortTask };
   });
@@ -77,11 +78,10 @@ export async function storeEmailedWork(folder: ClassFolder, files: readonly stri
  * @returns its name; `undefined` if there is none
  */
 export function withdrawEmailedWork(folder: ClassFolder, student: string, task?: string): string | undefined {
-  const collection = readData(folder.collected, collectionSchema);
-  const own = collection.submissions.filter((one) => one.student === student && one.task === (task ?? one.task));
+  const own = listSubmissions(folder, student).filter((submission) => matchesIfSet(task, submission.task));
   const emailed = own.flatMap(listAttempts).filter(({ isEmailed }) => isEmailed);
   const email = listArrivals(folder).findLast(
-    (one) => (one.student ?? student) === student && emailed.some(createSourceTest(one.path)),
+    (arrival) => matchesIfSet(arrival.student, student) && emailed.some(createSourceTest(arrival.path)),
   );
   if (!email) return undefined;
 
@@ -94,16 +94,28 @@ export function toMissing({ student, task }: CollectedSubmission): CollectedSubm
   return { student, task, status: "missing", source: "", hash: "", files: [], leftOut: [], problems: [] };
 }
 
+/** An `undefined` filter accepts any task or student. */
+function matchesIfSet(filter: string | undefined, value: string | undefined): boolean {
+  return filter === undefined || filter === value;
+}
+
+function listSubmissions(folder: ClassFolder, student: string): CollectedSubmission[] {
+  const { submissions } = readData(folder.collected, collectionSchema);
+  return submissions.filter((submission) => submission.student === student);
+}
+
 function withdraw(folder: ClassFolder, email: StoredDownload): void {
   const collection = readData(folder.collected, collectionSchema);
   const isFromEmail = createSourceTest(email.path);
-  const revert = (one: CollectedSubmission): CollectedSubmission => {
-    const isAffected = one.student === (email.student ?? one.student) && listAttempts(one).some(isFromEmail);
-    const reverted = isAffected ? revertMisattributed(folder, one, (source) => isFromEmail({ source })) : one;
+  const revert = (submission: CollectedSubmission): CollectedSubmission => {
+    const isAffected = matchesIfSet(email.student, submission.student) && listAttempts(submission).some(isFromEmail);
+    if (!isAffected) return submission;
+
+    const reverted = revertMisattributed(folder, submission, (source) => isFromEmail({ source }));
     if (reverted) return reverted;
 
-    rmSync(folder.submission(one.student, one.task), { recursive: true, force: true });
-    return toMissing(one);
+    rmSync(folder.submission(submission.student, submission.task), { recursive: true, force: true });
+    return toMissing(submission);
   };
 
   const { submissions, inactive } = collection;
@@ -120,25 +132,28 @@ export function planEmailRedo(folder: ClassFolder, decision: Decision, isConcurr
   if (!email) return [];
 
   if (kind === "withdraw") {
-    const own = readData(folder.collected, collectionSchema).submissions.filter((one) => one.student === student);
-    const stillCounts = !email.isWithdrawn || own.flatMap(listAttempts).some(createSourceTest(email.path));
+    const attempts = listSubmissions(folder, student).flatMap(listAttempts);
+    const stillCounts = !email.isWithdrawn || attempts.some(createSourceTest(email.path));
     return stillCounts ? [() => withdraw(folder, email)] : [];
   }
 
   const passAgain = () => {
     withdraw(folder, email);
-    const at = Math.max(email.at, ...listArrivals(folder).map((one) => (one.student === student ? one.at + 1 : 0)));
+    const ownArrivals = listArrivals(folder).filter((arrival) => arrival.student === student);
+    const at = Math.max(email.at, ...ownArrivals.map((arrival) => arrival.at + 1));
     updateHistory(folder, ({ downloads }) => {
       downloads[email.key] = { at, hash: email.hash, student, task: email.student ? email.task : abbreviateTask(task) };
     });
   };
-  return isConcurrent || email.student !== student || email.isWithdrawn ? [passAgain] : [];
+  const isLost = email.student !== student || email.isWithdrawn;
+  return isConcurrent || isLost ? [passAgain] : [];
 }
 
 /** Logs a decision for each of a student's tasks that the emailed work is an attempt at. */
 function logEmail(folder: ClassFolder, kind: "email" | "withdraw", path: string, own: readonly CollectedSubmission[]) {
   const download = `works/${basename(dirname(path))}`;
-  for (const { student, task } of own.filter((one) => listAttempts(one).some(createSourceTest(path))))
+  const affected = own.filter((submission) => listAttempts(submission).some(createSourceTest(path)));
+  for (const { student, task } of affected)
     logDecision(folder, { student, task, kind, value: basename(path), download });
 }
 
@@ -158,7 +173,7 @@ function packWithoutDates(files: readonly string[]): Promise<Buffer> {
  * @throws Error with the collector's reasons, if it hasn't
  */
 export function confirmCollected(folder: ClassFolder, path: string, student: string): void {
-  const submissions = readData(folder.collected, collectionSchema).submissions.filter((one) => one.student === student);
+  const submissions = listSubmissions(folder, student);
   const attempts = submissions.filter(({ status }) => status === "collected").flatMap(listAttempts);
   if (attempts.some(createSourceTest(path))) {
     logEmail(folder, "email", path, submissions);

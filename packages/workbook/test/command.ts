@@ -9,14 +9,14 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 export const stateDir = createTempFolder("state-");
 
 /** The output and the exit code of a command. */
-export interface Said {
+export interface CommandOutput {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
 }
 
 /** Runs a command that ends by itself, in this process, because starting another one takes seconds. */
-export async function inThisProcess(...words: string[]): Promise<Said> {
+export async function inThisProcess(...words: string[]): Promise<CommandOutput> {
   const before = process.exitCode;
   const said = { out: "", err: "" };
   const listen = (to: "out" | "err") => (text: unknown) => {

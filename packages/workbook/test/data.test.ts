@@ -5,10 +5,10 @@
  * @module-tag course
  */
 import { describe, expect, it } from "vitest";
-import { inThisProcess, type Said } from "./command.ts";
+import { type CommandOutput, inThisProcess } from "./command.ts";
 
 /** The printed data, which must be one JSON value of this shape. */
-function dataOf({ out, err }: Said, schema: string): Record<string, unknown> {
+function dataOf({ out, err }: CommandOutput, schema: string): Record<string, unknown> {
   expect(err).toBe("");
   const data = JSON.parse(out) as Record<string, unknown>;
   expect(data["schema"]).toBe(schema);

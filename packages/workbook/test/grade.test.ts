@@ -13,11 +13,11 @@ import { createTempFolder } from "@workbook/test-kit";
 import { describe, expect, it } from "vitest";
 import { explainNothingGraded } from "../src/grade-once.ts";
 import { root } from "../src/installation.ts";
-import { inThisProcess, type Said } from "./command.ts";
+import { type CommandOutput, inThisProcess } from "./command.ts";
 
 const scratch = createTempFolder();
 
-async function graded(file: string, ...words: string[]): Promise<Said & { readonly report: Report }> {
+async function graded(file: string, ...words: string[]): Promise<CommandOutput & { readonly report: Report }> {
   const json = join(scratch, file);
   const said = await inThisProcess("grade", ...words, "--json", json);
   return { ...said, report: reportSchema.parse(JSON.parse(readFileSync(json, "utf8"))) };

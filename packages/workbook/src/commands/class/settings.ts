@@ -65,15 +65,14 @@ export async function ensureSettings(
 
 async function applyOptions(folder: ClassFolder, options: SettingsOptions, print: Print): Promise<void> {
   const { due, worth, late, lateCap, column, student } = options;
-  const settingsOptions = [student ? undefined : options.task, due, worth, late, lateCap, column];
-  if (settingsOptions.every((one) => one === undefined)) return;
+  if (isNoneSet(student ? undefined : options.task, due, worth, late, lateCap, column)) return;
 
   const { abbreviateTask, changeSettings, logDecision, readClassSettings, requireStudent } = await import(
     "@workbook/classroom/internal"
   );
   // Accept `01=Homework 1`, the form that `export` takes and that the message about an ambiguous gradebook suggests.
   const [, columnTask, name] = /^(\d\d(?:-[\w-]+)?)=(.+)$/s.exec(column ?? "") ?? [];
-  const isForAllTasks = (options.task ?? due ?? worth ?? column) === undefined;
+  const isForAllTasks = isNoneSet(options.task, due, worth, column);
   const [anyTask] = isForAllTasks ? Object.keys(readClassSettings(folder.settings, () => {}).tasks) : [];
   const task = await resolveTask(folder, options.task ?? columnTask ?? anyTask);
 
@@ -92,6 +91,10 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions, print
   const value = readClassSettings(folder.settings, () => {}).tasks[task]?.extensions?.[id] ?? "";
   logDecision(folder, { student: id, task, kind: "due", value });
   print(formatLines(`extension for ${student}, task ${abbreviateTask(task)}: ${due || "none"}`));
+}
+
+function isNoneSet(...options: unknown[]): boolean {
+  return options.every((option) => option === undefined);
 }
 
 /**
