@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import type { Files } from "./sources.ts";
 
 /** The last commit of each earlier version. */
-export const earlierReleases = ["95ba47a4", "d039a87b", "340545a4", "9a58857e", "b0347fce"] as const;
+export const earlierReleases = ["95ba47a4", "d039a87b", "340545a4", "9a58857e", "b0347fce", "f7026681"] as const;
 
 /** Returns no files if Git, the commit or the folder is missing. */
 export function readReleasedFolder(root: string, commit: string, folder: string): Files {
