@@ -40,7 +40,8 @@ function findExamples(path: string): Example[] {
   );
 }
 
-const sources = readdirSync(join(root, "packages")).flatMap((name) =>
+const packages = readdirSync(join(root, "packages"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+const sources = packages.flatMap(({ name }) =>
   readdirSync(join(root, "packages", name, "src"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".ts"))
     .map((file) => `packages/${name}/src/${file.replaceAll("\\", "/")}`),
