@@ -7,8 +7,7 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { createConnection, createServer } from "node:net";
-import { setTimeout } from "node:timers/promises";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, WatchedProcess, waitUntil } from "@workbook/test-kit";
 import { Redis } from "ioredis";
 import { afterEach, describe, expect, test } from "vitest";
 import { QueueConsumer, QueueProducer, requireQueue, type SentJob } from "../src/grade/queue.ts";
@@ -35,9 +34,9 @@ async function freePort(): Promise<number> {
 /** Starts a server that keeps nothing on disk. */
 async function startRedis(port: number, ...words: string[]): Promise<ChildProcess> {
   const place = ["--port", String(port), "--bind", "127.0.0.1", "--dir", createTempFolder("redis-")];
-  const server = spawn("redis-server", [...place, "--save", "", ...words], { stdio: "ignore" });
+  const server = spawn("redis-server", [...place, "--save", "", ...words]);
   ends.push(() => stop(server));
-  while (!(await answers(port))) await setTimeout(20);
+  await new WatchedProcess(server).waitUntil("Redis to accept connections", () => answers(port));
   return server;
 }
 
@@ -50,7 +49,7 @@ async function stop(server: ChildProcess): Promise<void> {
 /** Waits until the server has the job. */
 async function untilKept(url: string): Promise<void> {
   const redis = new Redis(url);
-  while ((await redis.exists("bull:workbook-grade:one")) === 0) await setTimeout(20);
+  await waitUntil("Redis to have the job", async () => (await redis.exists("bull:workbook-grade:one")) > 0);
   redis.disconnect();
 }
 
@@ -98,7 +97,7 @@ describe.runIf(hasRedis)("a queue", () => {
     const asking = new QueueProducer(url, (sentence) => told.asking.push(sentence), 100);
     ends.push(() => asking.close());
     const answer = asking.ask(sent);
-    while (tries < 3) await setTimeout(20);
+    await waitUntil("the broken grader's third try", () => tries >= 3);
     const grading = new QueueConsumer(url, 1, async () => result);
     ends.push(() => grading.close());
     expect(await answer).toEqual(result);

@@ -5,12 +5,11 @@
  */
 
 import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { programFile, runSource } from "@workbook/launcher";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, WatchedProcess } from "@workbook/test-kit";
 import { beforeEach, describe, expect, it } from "vitest";
 
 let folder: string;
@@ -85,11 +84,10 @@ describe("a program run from its source", () => {
   it("exits silently when its output pipe is closed", async () => {
     const main = write("main.ts", 'setInterval(() => console.log("more and more"), 1);');
     const child = spawn(process.execPath, [runSource, main], { stdio: ["ignore", "pipe", "pipe"] });
-    let complaints = "";
-    child.stderr.on("data", (text) => (complaints += text));
+    const program = new WatchedProcess(child);
     child.stdout.once("data", () => child.stdout.destroy());
-    const [code] = await once(child, "close");
-    expect({ code, complaints }).toEqual({ code: 0, complaints: "" });
+    const code = await program.waitForExit();
+    expect({ code, complaints: program.stderr }).toEqual({ code: 0, complaints: "" });
   });
 
   it("reports a missing source file", () => {

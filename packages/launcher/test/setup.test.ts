@@ -4,13 +4,12 @@
  * @module-tag thorough
  */
 
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
+import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { contentHash, isFit, updateFinisher } from "@workbook/launcher";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, WatchedProcess } from "@workbook/test-kit";
 import { beforeEach, expect, it } from "vitest";
 
 const launcher = fileURLToPath(new URL("..", import.meta.url));
@@ -31,7 +30,7 @@ else setTimeout(() => {
 `;
 
 let root: string;
-let running: ChildProcess | undefined;
+let running: WatchedProcess;
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -42,12 +41,10 @@ async function run(env: Record<string, string> = {}, ...node: string[]) {
   const words = [...node, join("packages", "launcher", "run.cjs"), "program.mjs", "grade", "00"];
   const npm_execpath = join(root, "npm-cli.js");
   const child = spawn(process.execPath, words, { cwd: root, env: { ...process.env, npm_execpath, ...env } });
-  running = child;
-  const said = { stdout: "", stderr: "" };
-  child.stdout.on("data", (text) => (said.stdout += text));
-  child.stderr.on("data", (text) => (said.stderr += text));
-  const [code] = await once(child, "close");
-  return { code, ...said };
+  const command = new WatchedProcess(child);
+  running = command;
+  const code = await command.waitForExit();
+  return { code, stdout: command.stdout, stderr: command.stderr };
 }
 
 const calls = () => readFileSync(join(root, "calls"), "utf8").trim().split("\n");
@@ -121,8 +118,8 @@ it("reports a failed installation, and runs nothing", async () => {
 
 it("stops npm when it's interrupted, and releases the lock for the next command", async () => {
   const stopped = run({ SLOW: "1" });
-  while (!existsSync(join(root, "calls"))) await new Promise((resolve) => setTimeout(resolve, 10));
-  running?.kill("SIGTERM");
+  await running.waitUntil("npm to start", () => existsSync(join(root, "calls")));
+  running.child.kill("SIGTERM");
   expect(await stopped).toMatchObject({ code: 143, stderr: expect.stringContaining("The installation was stopped") });
   expect(existsSync(join(root, ".workbook", "installing"))).toBe(false);
 });

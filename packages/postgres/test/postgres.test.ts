@@ -5,12 +5,12 @@
  * @module-tag course
  */
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { createConnection } from "node:net";
 import { basename, join } from "node:path";
 import { findRoot, type Target } from "@workbook/grading";
 import { runSource } from "@workbook/launcher";
+import { WatchedProcess } from "@workbook/test-kit";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { findPostgres } from "../src/find-postgres.ts";
 import { createCrashReport } from "../src/report.ts";
@@ -104,8 +104,8 @@ describe.skipIf(!canRun)(title, () => {
 
   it("shut down and leave no folder behind when the caller is killed", async () => {
     const user = spawn(process.execPath, [runSource, join(import.meta.dirname, "held-servers.ts")]);
-    const [text] = await once(user.stdout, "data");
-    const [, description = "", folder = ""] = /^(.*) in (.*)\n$/.exec(String(text)) ?? [];
+    const text = await new WatchedProcess(user).waitForOutput(/^.*\n/s);
+    const [, description = "", folder = ""] = /^(.*) in (.*)\n$/.exec(text) ?? [];
     expect([portsIn(description).length, existsSync(folder)]).toEqual([2, true]);
     user.kill("SIGKILL");
     const isGone = async () => {

@@ -8,7 +8,8 @@
 import { chownSync } from "node:fs";
 import { join } from "node:path";
 import { inTemporaryFolder } from "@workbook/runtime/internal";
-import { aroundAll, describe, expect, it, vi } from "vitest";
+import { waitUntil } from "@workbook/test-kit";
+import { aroundAll, describe, expect, it } from "vitest";
 import { findPostgres, howToInstall } from "../src/find-postgres.ts";
 import { Server } from "../src/server.ts";
 import { findServerAccount } from "../src/system-account.ts";
@@ -100,7 +101,7 @@ async function waitsForStandby(transaction: string): Promise<boolean> {
     hasWaited = (await pool.observer.query(cancelWait)).rows.length > 0;
     return hasWaited || hasFinished;
   };
-  await Promise.all([vi.waitUntil(isOver, { timeout: hangTimeoutMs }), finished]);
+  await Promise.all([waitUntil("the commit to finish or to block", isOver, { timeout: hangTimeoutMs }), finished]);
 
   await pool.closeBusy();
   return hasWaited;

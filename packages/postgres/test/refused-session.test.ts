@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
+import { withTimeout } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { PostgresDatabase } from "../src/postgres-database.ts";
 
@@ -26,6 +27,6 @@ it("a session that cannot make its tables says why, and is closed", async () => 
   const { port } = server.address() as AddressInfo;
   const connecting = PostgresDatabase.connect({ host: "127.0.0.1", port, user: "workbook", password: "secret" });
   await expect(connecting).rejects.toThrow("no tables here");
-  await closed;
+  await withTimeout("the client to close its connection", closed);
   server.close();
 });

@@ -70,7 +70,7 @@ describe("a node that runs as a process", () => {
     host.start();
     host.deliver("m", { type: "first" });
     host.deliver("m", { type: "second" });
-    await vi.waitFor(() => expect(inputs).toHaveLength(2));
+    await vi.waitFor(() => expect(inputs).toHaveLength(2), { timeout: 10_000 });
     release();
     await host.settled;
     expect(did).toEqual(["first", ["m", "first done"], "second", ["m", "second done"]]);
@@ -85,7 +85,7 @@ describe("a node that runs as a process", () => {
     });
     host.start();
     host.deliver("m", { type: "slow" });
-    await vi.waitFor(() => expect(inputs.some(({ kind }) => kind === "timer")).toBe(true), { timeout: 10_000 });
+    await vi.waitFor(() => expect(inputs.map(({ kind }) => kind)).toContain("timer"), { timeout: 10_000 });
     await host.settled;
     host.stop();
     expect(inputs.filter(({ kind }) => kind === "timer").map((it) => "name" in it && it.name)).toEqual(["c"]);

@@ -5,11 +5,11 @@
  * @module-tag course
  */
 import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { tmpdir } from "node:os";
 import { fileURLToPath } from "node:url";
 import { fraction } from "@workbook/harness";
 import { checkIsolation } from "@workbook/properties";
+import { WatchedProcess } from "@workbook/test-kit";
 import { describe, expect, it, vi } from "vitest";
 import { ListHistory, ListWorkload } from "../src/maelstrom/list-append.ts";
 import { Network } from "../src/maelstrom/network.ts";
@@ -111,8 +111,8 @@ describe("the store on identical nodes", () => {
     const node = spawn(process.execPath, [program], { cwd: tmpdir(), env });
     const body = { type: "init", msg_id: 1, node_id: "n1", node_ids: ["n1"] };
     node.stdin.write(`${JSON.stringify({ src: "c1", dest: "n1", body })}\n`);
-    const [answer] = await once(node.stdout, "data");
+    const answer = await new WatchedProcess(node).waitForOutput(/^.*\n/);
     node.kill("SIGKILL");
-    expect(JSON.parse(String(answer)).body.text).toContain("no folder packages/runtime/test/no-store;");
-  }, 60_000);
+    expect(JSON.parse(answer).body.text).toContain("no folder packages/runtime/test/no-store;");
+  });
 });

@@ -27,7 +27,7 @@ function nodeThat(run: Store["run"], answerWithinMs = 60_000) {
   const ask = async (body: Body) => {
     const before = sent.length;
     say(body);
-    await vi.waitFor(() => expect(sent.length).toBeGreaterThan(before), { timeout: 30_000 });
+    await vi.waitFor(() => expect(sent.length, `a reply to ${body.type}`).toBeGreaterThan(before), { timeout: 30_000 });
     return sent.at(-1)!;
   };
   const init = () => ask({ type: "init", msg_id: 1, node_id: "n1", node_ids: ["n1", "n2"] });
@@ -83,7 +83,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
     await init();
     say(txn(["append", 1, 1]));
     server.crash("A: not started");
-    await vi.waitFor(() => expect(sent).toHaveLength(2));
+    await vi.waitFor(() => expect(sent).toHaveLength(2), { timeout: 30_000 });
     expect(sent[1]!.body).toEqual({ type: "error", code: 13, text: "A: not started", in_reply_to: 7 });
     expect(isDefinite(13)).toBe(false);
     expect(isDefinite(4_711)).toBe(false);

@@ -50,7 +50,7 @@ describe("TCP on the loopback interface", () => {
     await vi.waitFor(
       () => {
         sender.send("a", "b", { type: "found" });
-        expect(heard.length).toBeGreaterThan(0);
+        expect(heard.length, "messages received").toBeGreaterThan(0);
       },
       { timeout: 10_000 },
     );

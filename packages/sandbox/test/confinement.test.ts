@@ -10,6 +10,7 @@ import { writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { WatchedProcess, withTimeout } from "@workbook/test-kit";
 import { describe, expect, test } from "vitest";
 import { type Launch, launchAt, levels, type SandboxLevel } from "../src/confinement.ts";
 import { probeLevels } from "../src/probe.ts";
@@ -32,7 +33,7 @@ async function runAtLevel(level: SandboxLevel, script: string): Promise<string> 
     const say = (text) => new (require("node:net").Socket)({ fd: 4, readable: false, writable: true }).end(String(text));
     const tried = (what) => { try { return what() } catch (error) { return error.code ?? error.message } };
     ${script}`);
-  await once(process, "close");
+  await withTimeout("the sandboxed script to exit", once(process, "close"), { readOutput: () => answer });
   return answer;
 }
 
@@ -126,15 +127,15 @@ describe.runIf(has("A"))("at level A, which needs bubblewrap", () => {
   });
 
   test("threads are limited, without counting those of the user's other programs", async () => {
-    const others = sleepers(300);
-    await once(others.stdout!, "data");
+    const others = new WatchedProcess(sleepers(300));
+    await others.waitForOutput(/there/);
     try {
       const limit = await runAtLevel("A", "say(process.report.getReport().userLimits.max_user_processes.hard)");
       expect(Number(limit)).toBeLessThanOrEqual(256);
       expect(Number(limit)).toBeGreaterThan(0);
     } finally {
-      others.stdin?.end();
-      await once(others, "close");
+      others.child.stdin?.end();
+      await others.waitForExit();
     }
   });
 });

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { WatchedProcess, waitUntil } from "@workbook/test-kit";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type Expiry, starvedMs, sumRunQueueMs, Watchdog } from "../src/watchdog.ts";
 
@@ -110,11 +111,11 @@ test.runIf(process.platform === "linux")(
   async () => {
     vi.useRealTimers();
     const parent = spawn("sh", ["-c", "sleep 100 & echo $!; wait"], { detached: true });
-    const child = Number(String((await once(parent.stdout, "data"))[0]));
+    const child = Number(await new WatchedProcess(parent).waitForOutput(/^\d+\n/));
     // The statistics of a stopped process don't change.
     process.kill(-parent.pid!, "SIGSTOP");
     const isStopped = (pid: number) => / T /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
-    await vi.waitUntil(() => isStopped(parent.pid!) && isStopped(child), { timeout: 60_000 });
+    await waitUntil("both processes to stop", () => isStopped(parent.pid!) && isStopped(child), { timeout: 60_000 });
     const own = Number(readFileSync(`/proc/${parent.pid}/schedstat`, "utf8").split(" ")[1]) / 1e6;
     expect(starvedMs(parent.pid)).toBeCloseTo(own + starvedMs(child), 6);
     // The scheduler may never have made the child wait. With one fake millisecond for each process, the sum shows that

@@ -25,7 +25,9 @@ afterEach(() => {
 async function finish(promise: Promise<unknown>): Promise<unknown> {
   const outcomes: unknown[] = [];
   promise.catch((error: SiteError) => error.problem ?? error.message).then((outcome) => outcomes.push(outcome));
+  const deadline = performance.now() + 120_000;
   while (outcomes.length === 0) {
+    if (performance.now() > deadline) throw new Error("Timed out waiting for the promise to settle under fake timers");
     // Decompression takes real time, in which no timer may be running.
     await new Promise((resolve) => setImmediate(resolve));
     await vi.advanceTimersToNextTimerAsync();

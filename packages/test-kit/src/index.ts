@@ -8,3 +8,4 @@ export { getPage } from "./get-page.ts";
 export { git } from "./git.ts";
 export { canLinkFiles, canLinkFolders, hasGit, isUnix, keepsCreationTimes } from "./system.ts";
 export { startVisit, waysToLeave, webSocketHeaders } from "./visitor.ts";
+export { WatchedProcess, waitUntil, withTimeout } from "./waits.ts";

@@ -8,3 +8,10 @@ it.runIf(process.platform === "linux")("a recording has what the program printed
 
   expect(recording.screens.at(-1)?.flat()).toMatchObject([{ text: "first" }, { text: "last" }]);
 });
+
+it.runIf(process.platform === "linux")("a wait quotes the screen if the program ends first (needs Linux)", async () => {
+  const recording = new TerminalRecording("echo first", ".", { columns: 20, rows: 3 });
+  await recording.end();
+
+  await expect(recording.waitForText("last")).rejects.toThrow(/the screen to show last\. Its output:\nfirst/);
+});

@@ -12,7 +12,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } 
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { type RequirementRecord, readMutants, reportSchema } from "@workbook/grading";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, waitUntil } from "@workbook/test-kit";
 import { beforeEach, expect, it, vi } from "vitest";
 import { root } from "../src/installation.ts";
 import { inThisProcess, stateDir } from "./command.ts";
@@ -227,11 +227,11 @@ it("a grade survives the duplicate of Ctrl-C that npm forwards", async () => {
   expect({ code, isStillHandled }).toEqual({ code: 130, isStillHandled: true });
 });
 
-it("the failing run of step 1 is known before a hidden result, and printed once without it", async ({ task }) => {
+it("the failing run of step 1 is known before a hidden result, and printed once without it", async () => {
   write("forgets-what-it-shipped");
   let earlyOutput = "";
   stall = async () => {
-    await vi.waitUntil(() => readOutput().includes("hint:"), task.timeout);
+    await waitUntil("the failing run and its hint", () => readOutput().includes("hint:"), { readOutput });
     earlyOutput = readOutput();
   };
   const { out } = await grade();

@@ -70,7 +70,7 @@ it("serves the API reference during the build, and ends a busy build when it clo
   const readPid = () => (existsSync(join(home, "pid")) ? Number(readFileSync(join(home, "pid"), "utf8")) : 0);
   await open("/");
   stayQuiet();
-  await expect.poll(readPid, longWait).toBeGreaterThan(0);
+  await expect.poll(readPid, { ...longWait, message: "the process ID of the build" }).toBeGreaterThan(0);
   expect(await read("/api/")).toBe("preview");
 
   await site.close();

@@ -6,6 +6,7 @@
 import { PassThrough, Writable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { type ExerciseStatus, readCourseStatus } from "@workbook/course/internal/course-status";
+import { waitUntil } from "@workbook/test-kit";
 import { describe, expect, it } from "vitest";
 import { type DashboardChoice, mainScreen } from "../src/dashboard/dashboard.ts";
 import { Servers } from "../src/dashboard/servers.ts";
@@ -35,7 +36,7 @@ async function sitDown(firstStatus: Partial<ExerciseStatus> = {}): Promise<Seat>
   const first = { ...untouched.exercises[0]!, ...firstStatus };
   const course = { ...untouched, exercises: untouched.exercises.with(0, first), next: first };
   const choice = mainScreen({ course, servers }, { input, output: output as NodeJS.WriteStream });
-  while (!shown.includes("quit")) await turn();
+  await waitUntil("the dashboard's list of keys", () => shown.includes("quit"), { readOutput: () => shown });
   return {
     choice,
     servers,

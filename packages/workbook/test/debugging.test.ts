@@ -11,6 +11,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
 import { readMutants } from "@workbook/grading";
 import { runSource } from "@workbook/launcher";
+import { withTimeout } from "@workbook/test-kit";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import WebSocket from "ws";
 import { root } from "../src/installation.ts";
@@ -64,7 +65,7 @@ async function debugNode(
     const address = /ws:\S+/.exec(err)?.[0];
     if (address !== undefined && !before.includes(address)) attach(address, cwd, pauses);
   });
-  const code = await ended;
+  const code = await withTimeout("the debugged command to exit", ended, { readOutput: () => out + err });
   return { pauses, out, err, code };
 }
 

@@ -7,7 +7,16 @@ import { once } from "node:events";
 import type { ReadStream } from "node:fs";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { join } from "node:path";
-import { folderWith, getPage, startVisit, waysToLeave, webSocketHeaders, writeFiles } from "@workbook/test-kit";
+import {
+  folderWith,
+  getPage,
+  startVisit,
+  waitUntil,
+  waysToLeave,
+  webSocketHeaders,
+  withTimeout,
+  writeFiles,
+} from "@workbook/test-kit";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startOnFreePort } from "../src/ports.ts";
 import { forward, listen } from "../src/serving/loopback.ts";
@@ -68,7 +77,7 @@ describe.each(waysToLeave)("after a visitor $way", ({ leave }) => {
     const { server, url, read, finishPreview } = await startClone();
     const [[, response], visitor] = await Promise.all([once(server, "request"), startVisit(`${url}course.html`)]);
     leave(visitor);
-    await once(response, "close");
+    await withTimeout("the response to close", once(response, "close"), longWait);
 
     finishPreview();
     expect(await read("course.html")).toBe("preview");
@@ -84,7 +93,7 @@ describe.each(waysToLeave)("after a visitor $way", ({ leave }) => {
 
     finishPreview();
     expect(await page).toBe("preview");
-    await expect.poll(() => socket.destroyed, longWait).toBe(true);
+    await waitUntil("the socket to close", () => socket.destroyed, longWait);
     await expect.poll(() => read("open"), longWait).toBe("");
   });
 
@@ -98,7 +107,7 @@ describe.each(waysToLeave)("after a visitor $way", ({ leave }) => {
     finishPreview();
     await read("course.html");
     const visitor = await startVisit(url + path, headers);
-    if (path === "endless") await once(visitor, "data");
+    if (path === "endless") await withTimeout("the response to begin", once(visitor, "data"), longWait);
     await expect.poll(() => read("open"), longWait).toBe(`/${path}`);
 
     leave(visitor);
@@ -114,7 +123,7 @@ describe.each(waysToLeave)("after a visitor $way", ({ leave }) => {
     const [request, response] = arrival as [IncomingMessage, ServerResponse];
     request.resume();
     leave(visitor);
-    await once(response, "close");
+    await withTimeout("the response to close", once(response, "close"), longWait);
 
     forward(request, response, port);
     server.on("request", (next, nextResponse) => forward(next, nextResponse, port));
@@ -129,10 +138,13 @@ describe.each(waysToLeave)("after a visitor $way", ({ leave }) => {
     const piped = new Promise<ReadStream>((resolve) => {
       server.once("request", (_, response) => response.once("pipe", resolve));
     });
-    const [file, visitor] = await Promise.all([piped, startVisit(`${url}large.bin`)]);
+    const [file, visitor] = await Promise.all([
+      withTimeout("the server to send the file", piped, longWait),
+      startVisit(`${url}large.bin`),
+    ]);
 
     leave(visitor);
-    await expect.poll(() => file.closed, longWait).toBe(true);
+    await waitUntil("the file to close", () => file.closed, longWait);
     expect(await getPage(url)).toEqual([200, "home"]);
   });
 });

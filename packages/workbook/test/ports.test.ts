@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, waitUntil } from "@workbook/test-kit";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { checkPort } from "../src/commands/doctor.ts";
 import { type RunningSite, type StablePortSite, startOnFreePort, startOnUsualPort } from "../src/ports.ts";
@@ -93,7 +93,7 @@ describe("the port of a course's site", () => {
     expect(servers).toHaveLength(1);
     servers[0]!.close();
     await other.end();
-    while (servers.length < 2) await new Promise((resolve) => setTimeout(resolve, 50));
+    await waitUntil("the second dashboard to take over the port", () => servers.length >= 2);
     await site.close();
     expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({ port: wanted[0], process: 0 });
   });

@@ -10,6 +10,7 @@ import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { generatedPositionFor, LEAST_UPPER_BOUND, originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
+import { withTimeout } from "@workbook/test-kit";
 import getPort from "get-port";
 import { expect, it, onTestFinished } from "vitest";
 import WebSocket from "ws";
@@ -91,7 +92,7 @@ it("stops at the line of the handler, and the requirement still passes", async (
       const address = /(ws:\S+)\s/.exec(output)?.[1];
       if (address) stop ??= debugUntil(address, breakpoint);
     });
-  const [code] = await once(vitest, "close");
+  const [code] = await withTimeout("Vitest to exit", once(vitest, "close"), { readOutput: () => output });
   expect(await stop, output).toEqual(breakpoint);
   expect(code, output).toBe(0);
 });

@@ -10,6 +10,7 @@ import { appendFileSync, cpSync, readFileSync, rmSync, utimesSync, writeFileSync
 import { join } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds } from "@workbook/grading";
+import { WatchedProcess, waitUntil } from "@workbook/test-kit";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import WebSocket from "ws";
 import { root } from "../src/installation.ts";
@@ -22,20 +23,17 @@ const vitestProgram = join(root, "node_modules", "vitest", "vitest.mjs");
 function watch(cwd: string, ...args: string[]): () => Promise<string> {
   const env = { ...process.env, NO_COLOR: "1" };
   const child = spawn(process.execPath, [vitestProgram, "--watch", "--reporter=default", ...args], { cwd, env });
-  const closed = once(child, "close");
+  const vitest = new WatchedProcess(child);
   onTestFinished(async () => {
     child.kill();
-    await closed;
+    await vitest.waitForExit();
   });
 
-  let out = "";
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => (out += data));
   return async () => {
-    const hasEnded = () => /for file changes|Error/.test(out) || child.exitCode !== null;
-    while (!hasEnded()) await new Promise((resolve) => setTimeout(resolve, 50));
+    await vitest.waitUntil("the end of a run", () => /for file changes|Error/.test(vitest.output) || vitest.hasEnded);
 
-    const printed = out;
-    out = "";
+    const printed = vitest.output;
+    vitest.clear();
     return printed;
   };
 }
@@ -131,7 +129,7 @@ function testIn(form: CourseForm): void {
 
     // A call in the UI's own encoding, in which each value is an index into the list.
     socket.send(JSON.stringify([{ m: "1", a: "2", i: "3", t: "4" }, "getConfig", [], "id", "q"]));
-    while (!answers.includes("allowWrite")) await once(socket, "message");
+    await waitUntil("the UI's configuration", () => answers.includes("allowWrite"), { readOutput: () => answers });
     socket.terminate();
     expect(answers).toContain('{"allowExec":true,"allowWrite":false}');
   });

@@ -5,7 +5,7 @@
  * @module-tag repository
  */
 
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import {
   appendFileSync,
   cpSync,
@@ -18,18 +18,16 @@ import {
 } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
-import { text as textOf } from "node:stream/consumers";
 import { reportSchema } from "@workbook/grading";
 import { runSource } from "@workbook/launcher";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, WatchedProcess } from "@workbook/test-kit";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { root } from "../src/installation.ts";
 
 const main = join(root, "packages", "workbook", "src", "main.ts");
 
 let dir: string;
-let child: ChildProcess;
-let out = "";
+let command: WatchedProcess;
 
 beforeEach(() => {
   dir = createTempFolder("watched-");
@@ -37,35 +35,24 @@ beforeEach(() => {
 });
 
 afterEach(() => {
-  child.kill("SIGKILL");
+  command.child.kill("SIGKILL");
   rmSync(dir, { recursive: true });
 });
 
 /** Starts a command of the workbook, and records its output. */
 function begin(words: readonly string[], env: NodeJS.ProcessEnv = {}): void {
-  out = "";
-  child = spawn(process.execPath, [runSource, main, ...words], {
+  const child = spawn(process.execPath, [runSource, main, ...words], {
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, ...env },
   });
-  child.stdout?.on("data", (text: Buffer) => {
-    out += text.toString();
-  });
-}
-
-/** Waits for text in the output, and fails if the command exits first. */
-async function untilSaid(words: RegExp): Promise<void> {
-  while (!words.test(out)) {
-    if (child.exitCode !== null) throw new Error(`the command has ended, after it said: ${out}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  command = new WatchedProcess(child);
 }
 
 /** The output of a watch since the last call, up to the end of its next grade. */
 async function nextGrade(): Promise<string> {
-  await untilSaid(/Watching\. Press Ctrl-C to stop\./);
-  const said = out;
-  out = "";
+  await command.waitForOutput(/Watching\. Press Ctrl-C to stop\./);
+  const said = command.stdout;
+  command.stdout = "";
   return said;
 }
 
@@ -95,9 +82,8 @@ describe("watch mode", () => {
     renameSync(join(dir, "elsewhere.ts"), join(dir, "src", "shop.ts"));
     expect(await nextGrade()).toContain("100 of 100 points");
 
-    const ended = new Promise((resolve) => child.once("close", resolve));
-    child.kill("SIGINT");
-    expect(await ended).toBe(128 + constants.signals.SIGINT);
+    command.child.kill("SIGINT");
+    expect(await command.waitForExit()).toBe(128 + constants.signals.SIGINT);
   });
 
   it("keeps running when its report can no longer be written", async () => {
@@ -119,10 +105,10 @@ describe("watch mode", () => {
 
   it("prints no error if it's killed while preparing the next grade", async () => {
     begin(["grade", "00", "--submission", join(dir, "src"), "--watch"]);
-    const complaints = textOf(child.stderr!);
     await nextGrade();
-    child.kill("SIGKILL");
-    expect(await complaints).toBe("");
+    command.child.kill("SIGKILL");
+    await command.waitForExit();
+    expect(command.stderr).toBe("");
   });
 });
 
@@ -143,13 +129,9 @@ describe("when the system has no file watchers left", () => {
 
   it("the dashboard still serves the course site and the Vitest UI", async () => {
     begin(["start"], env);
-    let complaints = "";
-    child.stderr?.on("data", (text: Buffer) => {
-      complaints += text.toString();
-    });
-    await untilSaid(/http[\s\S]*http.*\n/);
-    for (const url of out.match(/http\S+/g)!) expect((await fetch(url)).status).toBe(200);
-    expect(complaints).toBe("");
-    child.kill("SIGINT");
+    await command.waitForOutput(/http[\s\S]*http.*\n/);
+    for (const url of command.stdout.match(/http\S+/g)!) expect((await fetch(url)).status).toBe(200);
+    expect(command.stderr).toBe("");
+    command.child.kill("SIGINT");
   });
 });

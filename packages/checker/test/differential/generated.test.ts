@@ -15,7 +15,8 @@ const seed = Number(process.env["SEED"] ?? 1);
 
 test.for(names)(
   "with %s, the grader and the library reach what an unreduced search does",
-  { timeout: 0 },
+  // Whoever asks for more programs decides how long to wait.
+  process.env["PROGRAMS"] ? { timeout: 0 } : {},
   async (scenario) => {
     const counts = { compared: 0, declined: 0, reduced: 0, violated: 0, withoutVerdict: 0 };
 

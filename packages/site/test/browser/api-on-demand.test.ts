@@ -6,9 +6,10 @@
  */
 
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { appendFileSync, cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, WatchedProcess, withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -31,18 +32,12 @@ async function startDashboard(): Promise<void> {
   dashboard = recordOutput(
     spawn(process.execPath, args, { cwd: course, detached: true, stdio: ["ignore", "pipe", "pipe"] }),
   );
-  site = await new Promise((resolve, reject) => {
-    let output = "";
-    dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
-    dashboard.stdout?.on("data", (text) => {
-      const [, url] = /^Course site: (http\S+)$/m.exec((output += text)) ?? [];
-      if (url) resolve(new URL("/", url).href);
-    });
-  });
+  const url = await new WatchedProcess(dashboard).waitForOutput(/(?<=^Course site: )http\S+$/m);
+  site = new URL("/", url).href;
 }
 
 async function stopDashboard(): Promise<void> {
-  if (dashboard?.kill()) await new Promise((resolve) => dashboard.once("exit", resolve));
+  if (dashboard?.kill()) await withTimeout("the dashboard to exit", once(dashboard, "exit"));
 }
 
 beforeAll(async () => {

@@ -4,11 +4,13 @@
  * @module-tag pages
  */
 import { exerciseIds } from "@workbook/grading/course";
+import { waitUntil, withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
+import { shortWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -113,7 +115,8 @@ describe("a long page", () => {
     const { page } = await watchedPage(browser, { colorScheme: "dark" });
     await page.goto(site.at("/common-mistakes.html"), { waitUntil: "networkidle" });
     // On a busy machine, the network can be idle before the page's scripts have run.
-    await page.waitForFunction(() => "__vue_app__" in document.querySelector("#app")!);
+    const isMounted = () => "__vue_app__" in document.querySelector("#app")!;
+    await waitUntil("Vue to mount the page", () => page.evaluate(isMounted), shortWait);
     const state = () => [document.querySelectorAll("details[open]").length, document.documentElement.className];
     expect(await page.evaluate(state)).toEqual([0, "dark"]);
     const printed = page.evaluate(
@@ -125,7 +128,7 @@ describe("a long page", () => {
         }),
     );
     await page.pdf();
-    expect(await printed).toEqual([0, ""]);
+    expect(await withTimeout("the beforeprint event", printed, shortWait)).toEqual([0, ""]);
     expect(await page.evaluate(state)).toEqual([0, "dark"]);
     await page.close();
   });

@@ -3,10 +3,13 @@
  *
  * @module-tag pages
  */
+
+import { waitUntil } from "@workbook/test-kit";
 import type { Browser, Page } from "playwright-core";
 import { expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
+import { shortWait } from "./waits.ts";
 import { looks, watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -57,9 +60,10 @@ it("scrolls to a linked fold below the figures that it hides", async () => {
   const { page } = await watchedPage(browser);
   await page.goto(site.at("/comparison.html#counting"));
   await page.getByRole("combobox", { name: "First protocol" }).waitFor();
-  await page.waitForFunction(() => {
+  const isInUpperHalf = () => {
     const { top } = document.querySelector("details[open] #counting")!.getBoundingClientRect();
     return top >= 0 && top < innerHeight / 2;
-  });
+  };
+  await waitUntil("the fold to scroll into the window's upper half", () => page.evaluate(isInUpperHalf), shortWait);
   await page.close();
 });

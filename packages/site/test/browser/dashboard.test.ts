@@ -4,9 +4,11 @@
  * @module-tag repository
  */
 
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { join } from "node:path";
 import { runSource } from "@workbook/launcher";
+import { WatchedProcess, withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -16,33 +18,22 @@ import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
 let browser: Browser;
-let dashboard: ChildProcess;
-let output = "";
+let dashboard: WatchedProcess;
 visitSite((visit) => ({ browser } = visit));
 
 beforeAll(async () => {
   const main = join("packages", "workbook", "src", "main.ts");
-  dashboard = recordOutput(
-    spawn(process.execPath, [runSource, main, "start"], {
-      cwd: root,
-      stdio: ["ignore", "pipe", "pipe"],
-    }),
-  );
-  await new Promise<void>((resolve, reject) => {
-    dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
-    dashboard.stdout?.on("data", (text: string) => {
-      output += text;
-      if (findUrl("Course site") && findUrl("Vitest UI")) resolve();
-    });
-  });
+  const child = spawn(process.execPath, [runSource, main, "start"], { cwd: root, stdio: ["ignore", "pipe", "pipe"] });
+  dashboard = new WatchedProcess(recordOutput(child));
+  await dashboard.waitUntil("the dashboard's two URLs", () => findUrl("Course site") && findUrl("Vitest UI"));
 });
 
 afterAll(() => {
-  dashboard.kill("SIGKILL");
+  dashboard.child.kill("SIGKILL");
 });
 
 function findUrl(name: string): string | undefined {
-  return new RegExp(`^${name}: (http://127\\.0\\.0\\.1:\\d+/\\S*)$`, "m").exec(output)?.[1];
+  return new RegExp(`^${name}: (http://127\\.0\\.0\\.1:\\d+/\\S*)$`, "m").exec(dashboard.stdout)?.[1];
 }
 
 describe("the dashboard", () => {
@@ -68,7 +59,7 @@ describe("the dashboard", () => {
   });
 
   it("prints plain URLs and nothing else where there is no terminal", () => {
-    expect(output.trim().split("\n").sort()).toEqual([
+    expect(dashboard.stdout.trim().split("\n").sort()).toEqual([
       `Course site: ${findUrl("Course site")}`,
       `Vitest UI: ${findUrl("Vitest UI")}`,
     ]);
@@ -76,9 +67,8 @@ describe("the dashboard", () => {
 
   it("exits on SIGTERM, and stops serving its URLs", async () => {
     const addresses = [findUrl("Course site")!, findUrl("Vitest UI")!];
-    const ended = new Promise<void>((resolve) => dashboard.once("exit", () => resolve()));
-    dashboard.kill("SIGTERM");
-    await ended;
+    dashboard.child.kill("SIGTERM");
+    await withTimeout("the dashboard to exit", once(dashboard.child, "exit"));
     for (const address of addresses) await expect(fetch(address)).rejects.toThrow();
   });
 });

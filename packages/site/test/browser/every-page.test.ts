@@ -57,10 +57,7 @@ async function faultsIn(
   address: string,
   { width, colorScheme }: Required<Omit<Look, "height">>,
 ): Promise<string[]> {
-  await page.waitForFunction(
-    (dark) => document.documentElement.classList.contains("dark") === dark,
-    colorScheme === "dark",
-  );
+  await page.locator(colorScheme === "dark" ? "html.dark" : "html:not(.dark)").waitFor({ state: "attached" });
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   const faults = await findA11yViolations(page);
   const name = address.replace(/^\/|\/$|\.html$/g, "").replaceAll("/", "-") || "home";

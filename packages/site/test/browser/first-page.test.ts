@@ -5,12 +5,13 @@
  */
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { waitUntil } from "@workbook/test-kit";
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findFile, type ServedSite } from "../../src/testing/built-site.ts";
 import { playedPage } from "./played-page.ts";
 import { keep } from "./screenshots.ts";
-import { longWait } from "./waits.ts";
+import { longWait, shortWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -110,7 +111,8 @@ describe("the first page, before the reader acts", () => {
     const released = new Promise<void>((resolve) => (release = resolve));
     await page.route("**/*.js", (route) => released.then(() => route.continue()));
     await page.goto(site.at("/"), { waitUntil: "commit" });
-    await page.waitForFunction(() => document.readyState !== "loading" && document.styleSheets.length > 1);
+    const isStyled = () => document.readyState !== "loading" && document.styleSheets.length > 1;
+    await waitUntil("the page's HTML and style sheets", () => page.evaluate(isStyled), shortWait);
     const measureText = () => measure(page, "h1, .code, .acts, .stage, #about");
     const text = await measureText();
     const lanes = await measure(page, ".opening-board .node b");

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { RequirementRecord } from "@workbook/grading";
+import { withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
@@ -53,7 +54,7 @@ export async function gradedInBrowser(
   files: Readonly<Record<string, string>>,
 ): Promise<RequirementRecord[]> {
   const exercise = await buildWorkbenchExercise(root, id);
-  const messages = await page.evaluate(
+  const grading = page.evaluate(
     async (given) => {
       const { workbench, programs } = globalThis as unknown as Globals;
       const received: FromGrader[] = [];
@@ -70,6 +71,7 @@ export async function gradedInBrowser(
     },
     { exercise, files },
   );
+  const messages = await withTimeout("the browser's grade", grading);
   const error = messages.find((message) => message.kind === "error");
   if (error) throw new Error(error.message);
   const graded = messages.flatMap((message) => (message.kind === "graded" ? [message] : []));

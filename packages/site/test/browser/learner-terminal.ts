@@ -1,18 +1,17 @@
 /** A learner's own copy of the course, and their commands in a real pseudo-terminal. */
 
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { cpSync, mkdirSync, symlinkSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds } from "@workbook/grading";
 import { writeAtomic } from "@workbook/launcher";
+import { WatchedProcess, waitUntil } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { type CourseForm, copyCourse } from "@workbook/workbook/internal/test/course-copy";
 import getPort, { portNumbers } from "get-port";
 import { dist } from "../../src/testing/built-site.ts";
-import { sleep } from "../../src/util.ts";
 import { recordOutput } from "./evidence.ts";
 
 /** Returns the learner's folder. An installed course gets the site as it was last built, and a clone its sources. */
@@ -40,41 +39,32 @@ export async function reservePort(home: string): Promise<void> {
 }
 
 export class LearnerTerminal {
-  /** Resolves to the exit code. */
-  readonly ended: Promise<number>;
-  private output = "";
-  private hasEnded = false;
+  private readonly script: WatchedProcess;
 
   constructor(command: string, cwd: string) {
     const args = ["-qefc", `stty cols 100 rows 35; echo "group $$"; ${command}`, "/dev/null"];
-    const child = recordOutput(spawn("script", args, { cwd, stdio: ["pipe", "pipe", "pipe"] }));
-    child.stdout.setEncoding("utf8").on("data", (text) => {
-      this.output += text;
-    });
-    this.ended = once(child, "close").then(([code]) => {
-      this.hasEnded = true;
-      return code;
-    });
+    this.script = new WatchedProcess(recordOutput(spawn("script", args, { cwd, stdio: ["pipe", "pipe", "pipe"] })));
   }
 
   get text(): string {
-    return stripVTControlCharacters(this.output);
+    return stripVTControlCharacters(this.script.stdout);
   }
 
   /** Returns the first match in everything that was printed. */
   async waitFor(pattern: RegExp): Promise<string> {
-    for (;;) {
-      const match = pattern.exec(this.text);
-      if (match) return match[0];
-      if (this.hasEnded) throw new Error(`the command ended without printing ${pattern}:\n${this.text}`);
-      await sleep(25);
-    }
+    const options = { hasEnded: () => this.script.hasEnded, readOutput: () => this.text };
+    const [match] = await waitUntil(`output that matches ${pattern}`, () => pattern.exec(this.text), options);
+    return match;
+  }
+
+  waitForExit(): Promise<number | null> {
+    return this.script.waitForExit();
   }
 
   /** Kills the command and its children, with no chance to clean up. */
   async kill(): Promise<void> {
     const group = await this.waitFor(/(?<=group )\d+(?=\s)/);
-    if (!this.hasEnded) process.kill(-Number(group), "SIGKILL");
-    await this.ended;
+    if (!this.script.hasEnded) process.kill(-Number(group), "SIGKILL");
+    await this.waitForExit();
   }
 }

@@ -1,6 +1,7 @@
 /** An instructor can lecture from a lesson's figures with a clicker, save them, and print the lesson as a handout. */
 import { readFileSync } from "node:fs";
 import { exerciseIds } from "@workbook/grading";
+import { withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
@@ -84,7 +85,8 @@ it("at 1280×720, every scene is in view, with captions of at least 24 px", { ta
   const scenes = [];
   for (const id of exerciseIds(root)) {
     await enlargeFirst(page, `/exercises/${id}/`);
-    scenes.push(...(await page.evaluate(measureScenes)).map((scene) => ({ id, ...scene })));
+    const measured = await withTimeout(`the end of the lecture of ${id}`, page.evaluate(measureScenes));
+    scenes.push(...measured.map((scene) => ({ id, ...scene })));
   }
 
   expect(scenes.length).toBeGreaterThan(600);

@@ -52,7 +52,7 @@ async function startDashboard(): Promise<void> {
 
 async function run(command: string): Promise<string> {
   const terminal = new LearnerTerminal(command, home);
-  expect(await terminal.ended, terminal.text).toBe(0);
+  expect(await terminal.waitForExit(), terminal.text).toBe(0);
   return terminal.text;
 }
 

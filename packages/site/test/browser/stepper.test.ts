@@ -5,11 +5,13 @@ import { runScript, toHtml, toSvg, toText } from "@workbook/diagram";
 import { countingRun } from "@workbook/diagram/internal/test/support/counting-run";
 import { explore } from "@workbook/explorer";
 import { inProcessExecutor, macrotaskEnvironment, sourceOf, type Trace } from "@workbook/harness";
+import { waitUntil } from "@workbook/test-kit";
 import { build } from "esbuild";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { launch } from "./evidence.ts";
 import { hasty, hastyOptions } from "./hasty.ts";
+import { shortWait } from "./waits.ts";
 
 declare const drawing: { toHtml: typeof toHtml; toSvg: typeof toSvg; toText: typeof toText };
 declare const axe: { run(): Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> };
@@ -213,14 +215,14 @@ describe("the board of a long run", () => {
     await page.locator(".where").waitFor({ state: "attached" });
     return page;
   };
-  /** Resolves once the "now" line is within the board's window. */
+  const isLineInView = () => {
+    const view = document.querySelector("main")!.shadowRoot!.querySelector(".window")!;
+    const line = view.shadowRoot!.querySelector(".rule")!.getBoundingClientRect();
+    const { top, bottom } = view.getBoundingClientRect();
+    return line.top > top && line.bottom <= bottom;
+  };
   const waitForLine = (page: Page) =>
-    page.waitForFunction(() => {
-      const view = document.querySelector("main")!.shadowRoot!.querySelector(".window")!;
-      const line = view.shadowRoot!.querySelector(".rule")!.getBoundingClientRect();
-      const { top, bottom } = view.getBoundingClientRect();
-      return line.top > top && line.bottom <= bottom;
-    });
+    waitUntil("the current event's line to be in view", () => page.evaluate(isLineInView), shortWait);
 
   it("keeps the current event in view when it's created hidden, and when it's resized", async () => {
     const page = await show(1280, "display:none");

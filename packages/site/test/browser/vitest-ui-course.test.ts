@@ -1,8 +1,8 @@
 /** A learner takes the warm-up in the Vitest UI of `npm start`. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { WatchedProcess } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { copyCourse } from "@workbook/workbook/internal/test/course-copy";
 import type { Browser } from "playwright-core";
@@ -15,15 +15,15 @@ import { watchedPage } from "./watched-page.ts";
 let home: string;
 let browser: Browser;
 let dashboard: ChildProcess;
-let url: string | undefined;
+let url: string;
 
 beforeAll(async () => {
   home = copyCourse("an installed course");
   const packages = join(home, "node_modules", "distributed-transactions-workbook", "packages");
   dashboard = recordOutput(spawn(process.execPath, [join(packages, "launcher", "bin.cjs"), "start"], { cwd: home }));
+  const output = new WatchedProcess(dashboard);
   browser = await launch();
-  for (let said = ""; url === undefined; url = /http\S+__vitest__\/\S+/.exec(said)?.[0])
-    said += String(await once(dashboard.stdout!, "data"));
+  url = await output.waitForOutput(/http\S+__vitest__\/\S+/);
 });
 
 afterAll(async () => {
@@ -39,7 +39,7 @@ it("the Vitest UI shows the current code's score, and nothing green until it pas
     expect(await page.textContent("#app")).not.toMatch(/All tests passed|passed without any errors/);
     await keep(page, `vitest-ui-course-${tone}`);
   };
-  await page.goto(url!);
+  await page.goto(url);
   await page.locator("#workbook-banner", { hasText: /00-warm-up: Step 1 of/ }).waitFor(longWait);
   await keep(page, "vitest-ui-opening");
   await page.getByText("exercises/00-warm-up").click();

@@ -2,6 +2,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
+import { withTimeout } from "@workbook/test-kit";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -65,7 +66,7 @@ it("a submission can't escape the browser's sandbox", async () => {
   const { outputFiles } = await build({ ...options, entryPoints: [sandbox] });
   await page.addScriptTag({ content: outputFiles[0]!.text });
   const before = asked.length;
-  const found = await page.evaluate(
+  const reply = page.evaluate(
     (script) =>
       new Promise<unknown>((resolve) => {
         const heard: unknown[] = [];
@@ -76,6 +77,7 @@ it("a submission can't escape the browser's sandbox", async () => {
       }),
     `const address = ${JSON.stringify(address)};${attempts}`,
   );
+  const found = await withTimeout("the sandboxed worker's reply", reply);
   expect(found).toEqual({ open: [], heard: [] });
   expect(asked.slice(before).filter((url) => url !== "/favicon.ico")).toEqual([]);
 });

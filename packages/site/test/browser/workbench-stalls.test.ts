@@ -6,10 +6,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { waitUntil } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Page, Route } from "playwright-core";
 import { beforeEach, expect, it } from "vitest";
-import { longWait } from "./waits.ts";
+import { longWait, shortWait } from "./waits.ts";
 import { type Visit, visitSite } from "./whole-site.ts";
 
 const solution = readFileSync(join(root, "solutions", "00-warm-up", "src", "shop.ts"));
@@ -33,7 +34,8 @@ async function openSolution(): Promise<void> {
   const input = page.locator(".file-menu input[type=file]");
   await input.setInputFiles({ name: "shop.ts", mimeType: "text/plain", buffer: solution });
   // The page empties the input when it has read the files.
-  await page.waitForFunction((element) => (element as HTMLInputElement).value === "", await input.elementHandle());
+  const element = await input.elementHandle();
+  await waitUntil("the page to read the file", async () => (await element!.inputValue()) === "", shortWait);
 }
 
 const clickGrade = () => page.locator("button.grade").click();
@@ -74,7 +76,11 @@ it("names the size of a download that hangs, and then gives up on it", async () 
   await clickGrade();
   await findSummary(/^Downloading the checker \(\d+ MB\)…$/).waitFor();
 
-  while ((await findSummary("no new score").count()) === 0) await page.clock.runFor(5_000);
+  await waitUntil("the page to give up on the download", async () => {
+    const hasGivenUp = (await findSummary("no new score").count()) > 0;
+    if (!hasGivenUp) await page.clock.runFor(5_000);
+    return hasGivenUp;
+  });
   await expectNoScore(/^A download stalled\./);
   expect(requests.length).toBeGreaterThanOrEqual(2);
 });

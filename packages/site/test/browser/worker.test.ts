@@ -1,6 +1,7 @@
 import { explore } from "@workbook/explorer";
 import { inProcessExecutor, macrotaskEnvironment, sourceOf } from "@workbook/harness";
 import { simulate } from "@workbook/simulator";
+import { withTimeout } from "@workbook/test-kit";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -41,7 +42,7 @@ async function openPage(code: string): Promise<Page> {
 describe("in a browser's worker", () => {
   it("the explorer, the simulator and a replay give the same results as in Node.js", async () => {
     const page = await openPage(await workerCode());
-    const inBrowser = await page.evaluate(
+    const reply = page.evaluate(
       () =>
         new Promise<unknown>((resolve, reject) => {
           const worker = new Worker("/worker.js", { type: "module" });
@@ -49,6 +50,7 @@ describe("in a browser's worker", () => {
           worker.onerror = ({ message }) => reject(new Error(message));
         }),
     );
+    const inBrowser = await withTimeout("the worker's results", reply);
     const executor = inProcessExecutor(sourceOf(hasty), macrotaskEnvironment(setImmediate));
     const result = await explore(hasty, { ...hastyOptions, executor });
     expect(result.violation?.sentence).toBe("they disagree");

@@ -8,10 +8,10 @@ import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, rmSync, watch } from "node:fs";
 import { get } from "node:http";
 import { dirname, join } from "node:path";
-import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { isStarted } from "@workbook/course/internal/update/starters";
 import { writeAtomic } from "@workbook/launcher";
+import { WatchedProcess, withTimeout } from "@workbook/test-kit/waits";
 import { root } from "@workbook/workbook";
 import { Command } from "commander";
 import { runCommand } from "../cli/run-command.ts";
@@ -73,9 +73,10 @@ async function followPath(): Promise<void> {
 /** Types a line into the shell, and returns the match of what it must print. */
 async function type(line: string, expected: RegExp, cwd = root): Promise<RegExpExecArray> {
   const { shell } = command.opts<{ shell?: string }>();
-  const output = await new Promise<string>((resolve) => {
+  const finished = new Promise<string>((resolve) => {
     exec(line, { cwd, env, shell }, (_, stdout, stderr) => resolve(stdout + stderr)).stdin?.end();
   });
+  const output = await withTimeout(`\`${line}\` to exit`, finished);
   return expected.exec(output) ?? assert.fail(`${line} didn't print ${expected}:\n${output}`);
 }
 
@@ -86,18 +87,14 @@ async function startDashboard(): Promise<void> {
   const exited = once(dashboard, "exit");
 
   try {
-    for await (const line of createInterface(dashboard.stdout)) {
-      const url = /^Vitest UI: (http\S+)/.exec(line)?.[1];
-      if (url === undefined) continue;
-      // `fetch` sets socket options that Wine lacks.
-      const [response] = await once(get(url, { agent: false }), "response");
-      assert.match(await text(response), /<html/);
-      return assert.equal(readFileSync(shop, "utf8"), starter);
-    }
-    assert.fail("the dashboard ended without printing a URL");
+    const url = await new WatchedProcess(dashboard).waitForOutput(/(?<=^Vitest UI: )http\S+(?=\s)/m);
+    // `fetch` sets socket options that Wine lacks.
+    const [response] = await withTimeout("the Vitest UI's page", once(get(url, { agent: false }), "response"));
+    assert.match(await text(response), /<html/);
+    assert.equal(readFileSync(shop, "utf8"), starter);
   } finally {
     dashboard.kill();
-    await exited;
+    await withTimeout("the dashboard to exit", exited);
   }
 }
 

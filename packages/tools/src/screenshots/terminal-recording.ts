@@ -3,7 +3,7 @@
 import { type ChildProcessByStdio, execFileSync, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
-import { setTimeout as sleep } from "node:timers/promises";
+import { waitUntil, withTimeout } from "@workbook/test-kit/waits";
 import type { Terminal } from "@xterm/headless";
 import headless from "@xterm/headless";
 
@@ -29,7 +29,6 @@ export interface Size {
 
 /** A screen is captured after this long without output. */
 const idleMs = 250;
-const pollMs = 25;
 
 export class TerminalRecording {
   readonly screens: Screen[] = [];
@@ -70,16 +69,16 @@ export class TerminalRecording {
 
   /**
    * Waits until the screen shows this text, and returns its rows.
-   * @throws Error if the program ends first
+   * @throws Error that quotes the screen, if the program ends first or the wait times out
    */
   async waitForText(text: string | RegExp): Promise<string> {
-    for (;;) {
-      const screen = this.rows.join("\n");
+    const findText = () => {
+      const screen = this.readText();
       const isShown = typeof text === "string" ? screen.includes(text) : text.test(screen);
-      if (isShown && !this.terminal.modes.synchronizedOutputMode) return screen;
-      if (this.hasEnded) throw new Error(`the program has ended without showing ${text}:\n${screen}`);
-      await sleep(pollMs);
-    }
+      return isShown && !this.terminal.modes.synchronizedOutputMode && screen;
+    };
+    const options = { hasEnded: () => this.hasEnded, readOutput: () => this.readText() };
+    return await waitUntil(`the screen to show ${text}`, findText, options);
   }
 
   /** True if the terminal delivers each key as it's pressed, instead of whole lines. */
@@ -111,7 +110,7 @@ export class TerminalRecording {
 
   /** Waits until the program has ended, and captures its last screen. */
   async end(): Promise<void> {
-    await this.ended;
+    await withTimeout("the program to end", this.ended, { readOutput: () => this.readText() });
     // The terminal parses its input asynchronously.
     await new Promise<void>((resolve) => this.terminal.write("", resolve));
 
@@ -122,6 +121,10 @@ export class TerminalRecording {
   private capture(): void {
     const screen = this.readScreen();
     if (JSON.stringify(screen) !== JSON.stringify(this.screens.at(-1))) this.screens.push(screen);
+  }
+
+  private readText(): string {
+    return this.rows.join("\n");
   }
 
   private readScreen(): Screen {

@@ -1,9 +1,9 @@
 /** The README's screenshot of the Vitest UI, with the bug that the README opens with. */
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
 import { runSource } from "@workbook/launcher";
 import { launch } from "@workbook/site/testing/launch-chromium";
+import { WatchedProcess, waitUntil } from "@workbook/test-kit/waits";
 import { root } from "@workbook/workbook";
 import { print } from "../cli/terminal.ts";
 
@@ -14,16 +14,16 @@ export async function captureVitestUi(path: string): Promise<void> {
   const ui = spawn(process.execPath, [...program, "grade", "01", "--ui", "--mutant", "counts-votes-not-voters"]);
 
   try {
-    const firstOutput = String(await once(ui.stdout, "data"));
-    const url = /http\S+/.exec(firstOutput)?.[0];
-    if (!url) throw new Error(`the Vitest UI didn't start: ${firstOutput}`);
+    const url = await new WatchedProcess(ui).waitForOutput(/http\S+/);
 
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
     page.setDefaultTimeout(600_000);
     await page.goto(url);
     await page.getByText("exercises/01-two-phase-commit").first().click();
     await page.locator("#workbook-banner.failed img").waitFor();
-    await page.waitForFunction("document.querySelector('#workbook-banner img').complete");
+    await waitUntil("the banner's picture to load", () =>
+      page.evaluate("document.querySelector('#workbook-banner img').complete"),
+    );
 
     await page.screenshot({ path });
   } finally {

@@ -5,12 +5,12 @@
  * @module-tag classes
  */
 
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runSource } from "@workbook/launcher";
-import { folderWith } from "@workbook/test-kit";
+import { folderWith, WatchedProcess } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { benchSchema } from "../../src/bench/engine-rows.ts";
 import { read } from "../support/folder.ts";
@@ -18,36 +18,25 @@ import { read } from "../support/folder.ts";
 const main = fileURLToPath(new URL("../../src/bench/main.ts", import.meta.url));
 
 /** Starts the benchmark, in a process group of its own. */
-function start(only: string, file: string): ChildProcess {
-  return spawn(process.execPath, [runSource, main, "--only", only, "--json", file], {
-    stdio: ["ignore", "pipe", "inherit"],
+function start(only: string, file: string): WatchedProcess {
+  const child = spawn(process.execPath, [runSource, main, "--only", only, "--json", file], {
+    stdio: ["ignore", "pipe", "pipe"],
     detached: true,
   });
-}
-
-/** Resolves once the output matches. */
-function saying(child: ChildProcess, wanted: RegExp): Promise<void> {
-  let said = "";
-  return new Promise((resolve) => {
-    child.stdout!.on("data", (piece: Buffer) => {
-      said += piece.toString();
-      if (wanted.test(said)) resolve();
-    });
-  });
+  return new WatchedProcess(child);
 }
 
 /** Sends a signal to the whole process group, as a terminal does, and returns the exit code. */
-function end(child: ChildProcess, signal: NodeJS.Signals): Promise<number | null> {
-  const code = new Promise<number | null>((resolve) => child.on("close", resolve));
-  process.kill(-child.pid!, signal);
-  return code;
+function end(bench: WatchedProcess, signal: NodeJS.Signals): Promise<number | null> {
+  process.kill(-bench.child.pid!, signal);
+  return bench.waitForExit();
 }
 
 it("Ctrl-C during a long search leaves a valid file with the rows measured so far", async () => {
   const root = folderWith({});
-  const child = start("^two-phase N=(6|9)$", join(root, "bench.json"));
-  await saying(child, /^two-phase N=6 /m);
-  expect(await end(child, "SIGINT")).toBe(130);
+  const bench = start("^two-phase N=(6|9)$", join(root, "bench.json"));
+  await bench.waitForOutput(/^two-phase N=6 /m);
+  expect(await end(bench, "SIGINT")).toBe(130);
   expect(readdirSync(root)).toEqual(["bench.json"]);
   const { rows } = benchSchema.parse(JSON.parse(read(root, "bench.json")));
   expect(rows.map(({ name, distinct }) => ({ name, distinct }))).toEqual([{ name: "two-phase N=6", distinct: 50_816 }]);
@@ -55,9 +44,9 @@ it("Ctrl-C during a long search leaves a valid file with the rows measured so fa
 
 it("a process that is killed in a long search leaves no file", async () => {
   const root = folderWith({});
-  const child = start("^two-phase N=9$", join(root, "bench.json"));
-  await saying(child, /^row /m);
-  expect(await end(child, "SIGKILL")).toBe(null);
+  const bench = start("^two-phase N=9$", join(root, "bench.json"));
+  await bench.waitForOutput(/^row /m);
+  expect(await end(bench, "SIGKILL")).toBe(null);
   expect(readdirSync(root)).toEqual([]);
 });
 

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { runSource } from "@workbook/launcher";
+import { WatchedProcess } from "@workbook/test-kit/waits";
 import getPort from "get-port";
 
 export function startWorkbook(root: string, args: readonly string[]): ChildProcess {
@@ -39,17 +40,8 @@ export function countResults(folder: string): number {
 export async function startRedis(): Promise<{ url: string; stop: () => Promise<void> }> {
   const port = await getPort();
   const dir = mkdtempSync(join(tmpdir(), "redis-"));
-  const server = spawn("redis-server", ["--port", String(port), "--bind", "127.0.0.1", "--save", "", "--dir", dir], {
-    stdio: "ignore",
-  });
-  let spawnError: Error | undefined;
-  server.on("error", (error) => {
-    spawnError = new Error(`a queue needs redis-server, which failed to start: ${error.message}`);
-  });
-  while (!(await isListening(port))) {
-    if (spawnError) throw spawnError;
-    await sleep(50);
-  }
+  const server = spawn("redis-server", ["--port", String(port), "--bind", "127.0.0.1", "--save", "", "--dir", dir]);
+  await new WatchedProcess(server).waitUntil("redis-server to accept connections", () => isListening(port));
   const stop = async () => {
     server.kill();
     await waitForExit(server);

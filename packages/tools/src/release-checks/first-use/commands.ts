@@ -1,14 +1,16 @@
 /** Runs commands with a given version of Node.js and of npm. */
 
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { WatchedProcess, waitUntil } from "@workbook/test-kit/waits";
 import { trackChild } from "../../cli/interrupt.ts";
 
 /** The npm package that contains the Node.js binary. It is published on the day of each Node.js release. */
 const nodePackage = `node-linux-${process.arch}`;
+
+/** A command may have to install all packages first, while others run beside it. */
+const commandTimeoutMs = 60 * 60_000;
 
 /** A version of Node.js with a version of npm, in a folder of their own. */
 export class Toolchain {
@@ -35,7 +37,7 @@ export class Toolchain {
     const args = ["install", "--engine-strict=false", "--loglevel=error", "--no-save", "--prefix", folder];
     args.push(...packages);
     const npmInstall = new RunningCommand(process.cwd(), process.env, "npm", args);
-    if ((await npmInstall.exitCode) !== 0) throw new Error(`npm ${args.join(" ")}\n${npmInstall.output}`);
+    if ((await npmInstall.waitForExit()) !== 0) throw new Error(`npm ${args.join(" ")}\n${npmInstall.output}`);
     return new Toolchain(join(folder, "node_modules"), Object.keys(versions));
   }
 
@@ -45,34 +47,26 @@ export class Toolchain {
   }
 }
 
-export class RunningCommand {
-  output = "";
-  readonly exitCode: Promise<number | null>;
-  private readonly child: ReturnType<typeof spawn>;
-
+export class RunningCommand extends WatchedProcess {
   constructor(cwd: string, env: NodeJS.ProcessEnv, program: string, args: readonly string[]) {
-    this.child = spawn(program, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
+    super(spawn(program, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"] }));
     trackChild(this.child);
-    for (const stream of [this.child.stdout!, this.child.stderr!])
-      stream.on("data", (text: Buffer) => {
-        this.output += text.toString();
-      });
-    this.exitCode = once(this.child, "close").then(([code]) => code as number | null);
+  }
+
+  override waitForExit(): Promise<number | null> {
+    return super.waitForExit({ timeout: commandTimeoutMs });
   }
 
   /** Waits until the output has this number of matches, or until the command ends. */
   async waitForMatches(pattern: RegExp, count: number): Promise<readonly string[]> {
     const findMatches = () => this.output.match(pattern) ?? [];
-    let isRunning = true;
-    this.exitCode.then(() => {
-      isRunning = false;
-    });
-    while (isRunning && findMatches().length < count) await sleep(100);
+    const options = { timeout: commandTimeoutMs, readOutput: () => this.output };
+    await waitUntil(`${count} matches of ${pattern}`, () => this.hasEnded || findMatches().length >= count, options);
     return findMatches();
   }
 
   async stop(): Promise<void> {
     this.child.kill("SIGTERM");
-    await this.exitCode;
+    await this.waitForExit();
   }
 }

@@ -188,7 +188,8 @@ async function startSeveralDashboards({ tools, clone }: User): Promise<readonly 
 async function useOldNode({ folder, clone }: User): Promise<readonly CheckResult[]> {
   const tools = await Toolchain.install(join(folder, "old-node"), oldNode);
   const dashboard = tools.run(clone, "node", ...startArgs);
-  const ok = (await dashboard.exitCode) === 1 && /^The workbook cannot run on Node[^\n]*\n$/.test(dashboard.output);
+  const ok =
+    (await dashboard.waitForExit()) === 1 && /^The workbook cannot run on Node[^\n]*\n$/.test(dashboard.output);
   return [{ name: "an old Node gets a short message that names the supported versions", ok, detail: dashboard.output }];
 }
 
@@ -197,6 +198,6 @@ async function useUnsupportedFolderName({ tools, folder, clone }: User): Promise
   const newPath = join(folder, "C# 100%");
   renameSync(clone, newPath);
   const doctor = tools.run(newPath, "npm", "run", "doctor");
-  const ok = (await doctor.exitCode) === 1 && doctor.output.includes("rename the folder");
+  const ok = (await doctor.waitForExit()) === 1 && doctor.output.includes("rename the folder");
   return [{ name: "the doctor suggests renaming a folder that Vite can't load from", ok, detail: doctor.output }];
 }

@@ -43,7 +43,7 @@ export const trials: readonly Trial[] = [
 export async function beginTogether({ tools, clone }: User): Promise<readonly CheckResult[]> {
   const dashboard = tools.run(clone, "node", ...startArgs);
   const grade = tools.run(clone, "npm", "run", "grade", "--", "00", "--solution", "--strict");
-  const code = await grade.exitCode;
+  const code = await grade.waitForExit();
   const statuses = await fetchStatuses(await dashboard.waitForMatches(urlPattern, 2));
   await dashboard.stop();
   const output = dashboard.output + grade.output;
@@ -79,12 +79,12 @@ async function useStandardCommands({ tools, clone }: User): Promise<readonly Che
   ]) {
     const [program = "", ...args] = command.split(" ");
     const test = tools.run(clone, program, ...args);
-    const ok = (await test.exitCode) === 1 && /00-warm-up: \d\d of 100 points/.test(test.output);
+    const ok = (await test.waitForExit()) === 1 && /00-warm-up: \d\d of 100 points/.test(test.output);
     results.push({ name: `${command} fails on buggy code`, ok, detail: test.output });
   }
   writeFileSync(shop, starter);
   const help = tools.run(clone, "npx", "workbook", "--help");
-  const ok = (await help.exitCode) === 0 && !existsSync(join(clone, "docs", ".vitepress", "dist"));
+  const ok = (await help.waitForExit()) === 0 && !existsSync(join(clone, "docs", ".vitepress", "dist"));
   return [...results, { name: "npx workbook --help does not build the site", ok, detail: help.output }];
 }
 
@@ -101,7 +101,7 @@ async function runInSequence({ tools }: User, cwd: string, ...commands: readonly
   let output = "";
   for (const [program = "", ...args] of commands) {
     const command = tools.run(cwd, program, ...args);
-    const code = await command.exitCode;
+    const code = await command.waitForExit();
     output += command.output;
     if (code !== 0) return { ok: false, output };
   }
@@ -135,9 +135,9 @@ export async function initFromFile(user: User): Promise<readonly CheckResult[]> 
 /** Tries the commands that differ between an installed course and a clone. */
 async function useCommandsOf({ tools }: User, course: string): Promise<readonly CheckResult[]> {
   const update = tools.run(course, "npm", "run", "update");
-  await update.exitCode;
+  await update.waitForExit();
   const help = tools.run(course, "npx", "workbook", "--help");
-  await help.exitCode;
+  await help.waitForExit();
   const hasLearnerCommands =
     /^ {2}npm run check /m.test(help.output) && !/^ {2}np\w \w+ (new|handout|collect) /m.test(help.output);
   return [
@@ -192,6 +192,6 @@ async function autograde(user: User): Promise<readonly CheckResult[]> {
 async function checkOwnProtocol({ tools, clone }: User): Promise<readonly CheckResult[]> {
   const test = tools.run(clone, "npx", "vitest", "run", "--project", "checker", "packed.test.ts");
   return [
-    { name: "the packed checker works in an empty project", ok: (await test.exitCode) === 0, detail: test.output },
+    { name: "the packed checker works in an empty project", ok: (await test.waitForExit()) === 0, detail: test.output },
   ];
 }
