@@ -1,9 +1,11 @@
 /** Says what follows a solved exercise: the next one, more practice, and the end of its track. */
+
 import { npmRun, readTracks, shortName } from "@workbook/grading/course";
+import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import { describeOffers, findNext, lastChapterOffer, readCourseStatus } from "./course-status.ts";
 import { root } from "./installation.ts";
-import { toAnchor } from "./pages/recipes.ts";
-import { findPractice, readConclusion, readExperiments } from "./practice.ts";
+import { toAnchor } from "./pages/lesson-text.ts";
+import { findPractice } from "./practice.ts";
 import { hasPassed, type Progress, progressOf, readProgress } from "./progress.ts";
 import { findTrackEnding } from "./track-ending.ts";
 
@@ -23,7 +25,7 @@ export function describeEnding(id: string, progress: Progress = readProgress(roo
 }
 
 function offerExperiments(id: string): string[] {
-  const headings = readExperiments(root, id).map(({ heading }) => heading);
+  const headings = readParsedLesson(root, id).experiments.map(({ heading }) => heading);
   if (headings[0] === undefined) return [];
 
   return [
@@ -36,7 +38,9 @@ function offerExperiments(id: string): string[] {
 function describePractice(id: string): string[] {
   const { hasQuestions, hasHunts, hasSchedules } = findPractice(root, id);
   return [
-    ...(readConclusion(root, id).length > 0 ? [`Read the summary: exercises/${id}/README.md#summary`] : []),
+    ...(readParsedLesson(root, id).conclusion.length > 0
+      ? [`Read the summary: exercises/${id}/README.md#summary`]
+      : []),
     ...(hasQuestions ? [`Answer "What if?": exercises/${id}/README.md#what-if`] : []),
     ...(hasHunts ? [`Hunt a bug: ${npmRun(root, "hunt")} -- ${shortName(root, id)}`] : []),
     ...(hasSchedules ? ["Write your own schedule: docs/OWN-SCHEDULES.md"] : []),

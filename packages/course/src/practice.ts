@@ -1,8 +1,6 @@
-/** What an exercise offers once a step, or all of them, pass. */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+/** What an exercise offers once it's solved. */
 import { readBlackBoxes } from "@workbook/grading";
-import { parseConclusion, parseExperiments, parseSteps, type SectionText, type StepText } from "./pages/recipes.ts";
+import { findSection, readParsedLesson } from "@workbook/grading/internal/lesson";
 
 export interface Practice {
   /** True if the lesson has a "What if?" section. */
@@ -13,32 +11,13 @@ export interface Practice {
 }
 
 export function findPractice(root: string, id: string): Practice {
-  const lesson = readFileSync(join(root, "exercises", id, "README.md"), "utf8");
   const protocols = readProtocols(root, id);
 
   return {
-    hasQuestions: /^## What if\?$/m.test(lesson),
+    hasQuestions: findSection(readParsedLesson(root, id), "what-if") !== undefined,
     hasHunts: protocols.some(({ run }) => run !== undefined),
     hasSchedules: protocols.length > 0,
   };
-}
-
-export function readSteps(root: string, id: string): StepText[] {
-  return parseSteps(readLessonText(root, id));
-}
-
-export function readExperiments(root: string, id: string): SectionText[] {
-  return parseExperiments(readLessonText(root, id));
-}
-
-/** The sections that close a lesson. The last is its summary. */
-export function readConclusion(root: string, id: string): SectionText[] {
-  return parseConclusion(readLessonText(root, id));
-}
-
-function readLessonText(root: string, id: string): string {
-  const lesson = join(root, "exercises", id, "README.md");
-  return existsSync(lesson) ? readFileSync(lesson, "utf8") : "";
 }
 
 /**

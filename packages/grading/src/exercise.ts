@@ -11,6 +11,7 @@ import { InvalidFileError, JsonLines, parseJsonFile } from "@workbook/harness/js
 import { isInside } from "@workbook/launcher/internal/paths";
 import * as z from "zod";
 import type { Lesson } from "./feedback.ts";
+import { readParsedLesson } from "./lesson/parse-lesson.ts";
 import { resolveTypedPath } from "./shell-folder.ts";
 
 /** One step of an exercise. */
@@ -118,10 +119,8 @@ export function readExercise(root: string, id: string): Exercise {
 /** Reads what the feedback on an exercise needs. */
 export function readLesson(root: string, id: string): Lesson {
   const { steps = [], citations, guarantees } = readExercise(root, id);
-  // An autograder has only its own task's lesson.
-  const headings = existsSync(join(root, "exercises", id, "README.md")) ? [...readRules(root, id)] : [];
   const rules = Object.fromEntries(
-    headings.map(([anchor, heading]) => [anchor, heading.replace(/^\d+\. /, "").trim()]),
+    readParsedLesson(root, id).rules.map(({ anchor, heading }) => [anchor, heading.replace(/^\d+\. /, "").trim()]),
   );
   return { steps, citations, guarantees, rules, hints: readHints(root, id), situations: readSituations(root, id) };
 }
@@ -130,9 +129,7 @@ export function readLesson(root: string, id: string): Lesson {
  * The rules of a lesson by their anchors. Each is a heading: `### <a id="rule-1"></a>The coordinator counts voters`.
  */
 export function readRules(root: string, id: string): ReadonlyMap<string, string> {
-  const lesson = readFileSync(join(root, "exercises", id, "README.md"), "utf8");
-  const headings = [...lesson.matchAll(/^#+ <a id="(rule-\d+)"><\/a>(.+)$/gm)];
-  return new Map(headings.map(([, anchor, rule]) => [anchor!, rule!]));
+  return new Map(readParsedLesson(root, id).rules.map(({ anchor, heading }) => [anchor, heading]));
 }
 
 /** The ids of all exercises, in their order. */

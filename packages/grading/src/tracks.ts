@@ -1,7 +1,6 @@
 /** The tracks: the recommended paths through the course. */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { type Exercise, exerciseIds, readExercise } from "./exercise.ts";
+import { type Block, readParsedLesson } from "./lesson/parse-lesson.ts";
 
 /** An exercise with the time that the course states for it. */
 export interface TimedExercise extends Exercise {
@@ -78,8 +77,9 @@ const wordsPerMinute = 150;
  */
 function readTimedExercise(root: string, id: string): TimedExercise {
   const exercise = readExercise(root, id);
-  const lesson = join(root, "exercises", id, "README.md");
-  const words = existsSync(lesson) ? countUnfoldedWords(readFileSync(lesson, "utf8")) : 0;
+  const { opening, sections } = readParsedLesson(root, id);
+  const headingWords = countWords(sections.map(({ heading }) => `## ${heading}`).join(" "));
+  const words = headingWords + countUnfoldedWords([...opening, ...sections.flatMap(({ blocks }) => blocks)]);
   const minutes = exercise.minutes + words / wordsPerMinute;
   const unit = minutes < 60 ? 5 : 15;
   return { ...exercise, totalMinutes: Math.max(1, Math.round(minutes / unit)) * unit };
@@ -89,7 +89,15 @@ function readTimedExercise(root: string, id: string): TimedExercise {
  * Counts the words outside the folds that hold recipes, answers and details, which are optional reading. A figure's
  * scenes and "Why this works" are folded too, but every learner gets to see them.
  */
-function countUnfoldedWords(lesson: string): number {
-  const unfolded = lesson.replace(/<details class="scenes">.*?<\/summary>(.*?)<\/details>/gs, "$1");
-  return unfolded.replace(/(?<!Why this works)<\/summary>.*?<\/details>/gs, "").match(/\S+/g)?.length ?? 0;
+function countUnfoldedWords(blocks: readonly Block[]): number {
+  const counts = blocks.map(({ type, role, text, title, children }) => {
+    if (type !== "fold") return countWords(text);
+    const isSeen = role === "why" || role === "scenes";
+    return countWords(title) + (isSeen ? countUnfoldedWords(children) : 0);
+  });
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+function countWords(text: string): number {
+  return text.match(/\S+/g)?.length ?? 0;
 }

@@ -23,6 +23,7 @@ import { codeColors } from "./markdown/code-colors.ts";
 import { collapseSections } from "./markdown/collapsible.ts";
 import { insertCourseMap } from "./markdown/course-map.ts";
 import { markFigures } from "./markdown/figures.ts";
+import { markLessonRoles } from "./markdown/lesson-roles.ts";
 import { rewriteProjectLinks } from "./markdown/links.ts";
 import { sizePictures } from "./markdown/picture-sizes.ts";
 import { makeScrollable } from "./markdown/scrolling.ts";
@@ -128,6 +129,7 @@ export default defineConfig({
     theme: codeColors,
     config(md) {
       const repositoryUrl = toPublicUrl(process.env["SITE_REPOSITORY"] ?? "") ?? findRepositoryUrl(root);
+      markLessonRoles(md, root);
       linkApiNames(md, root, apiEntries);
       layOutReference(md, root, repositoryUrl);
       rewriteProjectLinks(md, root);

@@ -1,11 +1,20 @@
 import { join } from "node:path";
 import { createTempFolder, writeFiles } from "@workbook/test-kit";
-import { createMarkdownRenderer } from "vitepress";
+import { createMarkdownRenderer, disposeMdItInstance } from "vitepress";
 import { expect, it } from "vitest";
 import { insertAnswers } from "../src/markdown/answers.ts";
+import { markLessonRoles } from "../src/markdown/lesson-roles.ts";
 
 const root = createTempFolder("answers-");
-const md = await createMarkdownRenderer(root, { highlight: () => "", config: (one) => insertAnswers(one, root) });
+// VitePress keeps one renderer for each process, which another test file may have configured.
+disposeMdItInstance();
+const md = await createMarkdownRenderer(root, {
+  highlight: () => "",
+  config(renderer) {
+    markLessonRoles(renderer, root);
+    insertAnswers(renderer, root);
+  },
+});
 
 function render(id: string, answers?: string): string {
   const notes = `solutions/${id}/NOTES.md`;

@@ -2,12 +2,15 @@ import { expect, it } from "vitest";
 import type { LessonPart } from "../src/workbench/lesson/lesson-parts.ts";
 import { findNextStop, listEnding } from "../src/workbench/lesson/lesson-path.ts";
 
-const kinds: Record<string, LessonPart["kind"]> = { Step: "step", Summary: "summary", Rules: "rules" };
+const kinds: Record<string, LessonPart["kind"]> = {
+  Step: "step",
+  Summary: "summary",
+  Rules: "rules",
+  Experiment: "experiment",
+  What: "what-if",
+};
 const toParts = (titles: readonly string[]) =>
-  titles.map(
-    (title) =>
-      ({ title, kind: kinds[title.split(" ")[0]!] ?? "section", isExperiment: title === "Experiment" }) as LessonPart,
-  );
+  titles.map((title) => ({ title, kind: kinds[title.split(" ")[0]!] ?? "section" }) as LessonPart);
 
 it.each([
   { from: "Step 1", to: "Step 2", stop: "Step 2" },

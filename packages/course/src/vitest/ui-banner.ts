@@ -16,12 +16,12 @@ import {
   listCauseLines,
   todoAdvice,
 } from "@workbook/grading/feedback";
+import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
-import { toStory } from "../pages/recipes.ts";
-import { readConclusion } from "../practice.ts";
+import { toStory } from "../pages/lesson-text.ts";
 import { listPassedSlips } from "./passed-slips.ts";
 import { anomalyQuery, identifyRun, overviewQuery, toRunPagesPath } from "./run-pages.ts";
 import { advise, describeScore, type Score, tallyScores } from "./scoreboard.ts";
@@ -129,8 +129,8 @@ function describeFile(module: TestModule | undefined): Banner {
 }
 
 function findSummary(score: Score): string | undefined {
-  const summary = isSolved(score) ? readConclusion(root, score.exercise).at(-1) : undefined;
-  return summary && toStory(summary);
+  const summary = isSolved(score) ? readParsedLesson(root, score.exercise).conclusion.at(-1) : undefined;
+  return summary && toStory(summary.blocks);
 }
 
 function describeTest(test: TestCase): Banner {

@@ -54,9 +54,9 @@ function describePlace(picture: Element): string {
   const fault = picture.closest("section")?.querySelector("h3");
   if (protocol && fault) return `${protocol.textContent} · ${fault.textContent}`;
 
-  const [page, ...sections] = [...document.querySelectorAll("main :is(h1, h2)")]
+  const [page, ...sections] = [...document.querySelectorAll<HTMLElement>("main :is(h1, h2)")]
     .filter((heading) => heading.compareDocumentPosition(picture) & Node.DOCUMENT_POSITION_FOLLOWING)
-    .map(({ textContent }) => textContent.replace(/\u200B|(?<=^Step \d+):.*/g, "").trim());
+    .map(({ dataset: { step }, textContent }) => (step ? `Step ${step}` : textContent.replaceAll("\u200B", "").trim()));
   return [page, ...sections.slice(-1)].join(" · ");
 }
 

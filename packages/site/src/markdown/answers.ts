@@ -3,39 +3,43 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { maskCode } from "@workbook/course/internal/pages/markdown";
 import type { MarkdownRenderer } from "vitepress";
-import { createToken, type PageEnv, type State, sourceOf, type Tokens } from "./tokens.ts";
+import { createToken, findExercise, type State, type Tokens } from "./tokens.ts";
 
+const answersHeading = "Answers to the lesson's questions";
+
+/** Add this after `markLessonRoles`, whose attributes it reads. */
 export function insertAnswers(md: MarkdownRenderer, root: string): void {
   // This runs before inline markup is parsed, so the other plugins treat an answer like the rest of the lesson.
-  md.core.ruler.after("block", "answers", (state) => {
-    const id = /^exercises\/([^/]+)\/README\.md$/.exec(sourceOf(state.env as PageEnv, root))?.[1];
+  md.core.ruler.after("lesson-roles", "answers", (state) => {
+    const id = findExercise(state, root);
     const notes = `solutions/${id}/NOTES.md`;
     if (id === undefined || !existsSync(join(root, notes))) return;
 
     const { tokens } = state;
-    const pointer = tokens.findIndex(({ content }) => content === `The answers are in \`${notes}\`.`);
+    const pointer = tokens.findIndex((token) => token.attrGet("data-role") === "answers-pointer");
     if (pointer < 0) return;
 
     const noteTokens: Tokens = [];
     md.block.parse(readFileSync(join(root, notes), "utf8").replaceAll("\r\n", "\n"), md, {}, noteTokens);
-    const questions = listItems(tokens, "Questions to think about");
-    const answers = listItems(noteTokens, "Answers to the lesson's questions");
+    const heading = tokens.slice(0, pointer).findLastIndex((token) => token.attrGet("data-role") === "questions");
+    const questions = listItems(tokens, heading);
+    const answers = listItems(noteTokens, noteTokens.findIndex(({ content }) => content === answersHeading) - 1);
     // With lists of different lengths, an answer could land under the wrong question.
     if (answers.length === 0 || answers.length !== questions.length) return;
 
-    tokens.splice(pointer - 1, 3);
+    tokens.splice(pointer, 3);
     for (const [index, question] of questions.entries())
       tokens.splice(tokens.indexOf(question.at(-1)!) + 1, 0, ...foldAnswer(state, answers[index]!, notes));
   });
 }
 
-/** The contents of each numbered item in the section with this heading. */
-function listItems(tokens: Tokens, heading: string): Tokens[] {
+/** The contents of each numbered item in the section whose heading is at this index. */
+function listItems(tokens: Tokens, heading: number): Tokens[] {
   const items: Tokens[] = [];
   let isInSection = false;
 
   for (const [index, { type, tag, level, info }] of tokens.entries()) {
-    if (type === "heading_open" && tag === "h2") isInSection = tokens[index + 1]?.content === heading;
+    if (type === "heading_open" && tag === "h2") isInSection = index === heading;
     const isNumberedItem = type === "list_item_open" && level === 1 && info !== "";
     if (!isInSection || !isNumberedItem) continue;
 

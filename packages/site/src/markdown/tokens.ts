@@ -18,6 +18,11 @@ export type Tokens = ReturnType<MarkdownRenderer["parse"]>;
 /** The state of a markdown-it core rule. */
 export type State = Parameters<Parameters<MarkdownRenderer["core"]["ruler"]["push"]>[1]>[0];
 
+/** The id of the exercise whose lesson is being rendered; `undefined` on any other page. */
+export function findExercise({ env }: State, root: string): string | undefined {
+  return /^exercises\/([^/]+)\/README\.md$/.exec(sourceOf(env as PageEnv, root))?.[1];
+}
+
 /** Flat-maps the inline tokens that aren't inside a link. */
 export function mapOutsideLinks(tokens: Tokens, replace: (token: Tokens[number]) => Tokens): Tokens {
   let linkDepth = 0;

@@ -2,9 +2,11 @@
  * The rule on `exercise.json`, `hints.json` and `situations.json`: what they name exists, and agrees with the lesson and
  * the requirements.
  */
+
 import { type Exercise, exerciseIds, type Hint, readExercise, readHints } from "@workbook/grading";
 import { readRules, readSituations } from "@workbook/grading/course";
 import type { Lesson } from "@workbook/grading/feedback";
+import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import { InvalidFileError, JsonLines, type JsonPath } from "@workbook/harness/json-file";
 import { parseRequirement } from "../lessons/syntax.ts";
 import { type Finding, offer, type Project, type Rule, tryRead } from "./rule.ts";
@@ -84,11 +86,10 @@ function checkSteps(project: Project, { id, steps }: Exercise): Problem[] {
   // A learner's edition has no hidden requirements.
   const hasAllRequirements = allIds.length > visibleIds.length || project.has(`solutions/${id}`);
   const idsInSteps = steps.flatMap(({ requirements }) => Object.keys(requirements));
-  const lesson = project.text(`exercises/${id}/README.md`).replaceAll("\r\n", "\n");
-  const anchors = [...readRules(project.root, id).keys()];
-  const idsInLesson = [...lesson.matchAll(/^\*\*Turns .*$/gm)].flatMap(
-    ([line]) => line.match(/(?<=`)[^`, ]+(?=`)/g) ?? [],
-  );
+  const lesson = readParsedLesson(project.root, id);
+  const anchors = lesson.rules.map(({ anchor }) => anchor);
+  const outcomes = lesson.blocks.filter(({ role }) => role === "turns-green" || role === "turns-red");
+  const idsInLesson = outcomes.flatMap(({ text }) => text.split("\n")[0]?.match(/(?<=`)[^`, ]+(?=`)/g) ?? []);
   const problems: Problem[] = [];
   for (const name of idsInLesson.filter((name) => !visibleIds.includes(name))) {
     const why = allIds.includes(name)
@@ -104,7 +105,7 @@ function checkSteps(project: Project, { id, steps }: Exercise): Problem[] {
     for (const name of names.filter((name) => hasAllRequirements && !allIds.includes(name)))
       report(`there is no requirement "${name}"${offer(allIds)}`, "requirements", name);
     if (!names.some((name) => visibleIds.includes(name))) report(`step ${index + 1} has no visible requirement`);
-    if (!lesson.includes(`\n## Step ${index + 1}: ${title}\n`))
+    if (!lesson.steps.some((step) => step.number === index + 1 && step.title === title))
       report(`README.md has no heading "Step ${index + 1}: ${title}"`, "title");
     for (const name of names.filter((name) => !anchors.includes(`rule-${requirements[name]}`)))
       report(
@@ -137,8 +138,7 @@ function checkCitations(root: string, { id, citations = [], steps = [] }: Exerci
 
 /** A citation's quote must be in its first rule word for word, apart from case, punctuation and links. */
 function checkQuotes(project: Project, { id, citations = [] }: Exercise): Problem[] {
-  const path = `exercises/${id}/README.md`;
-  const sections = project.has(path) ? project.text(path).split(/^#+ /m) : [];
+  const { rules } = readParsedLesson(project.root, id);
   const toWords = (text: string) =>
     text
       .replace(/\]\([^)]*\)/g, "")
@@ -147,7 +147,7 @@ function checkQuotes(project: Project, { id, citations = [] }: Exercise): Proble
       ?.join(" ") ?? "";
 
   return citations.flatMap(({ rules: [rule], quote }, index): Problem[] => {
-    const section = sections.find((text) => text.startsWith(`<a id="rule-${rule}">`)) ?? "";
+    const section = rules.find(({ anchor }) => anchor === `rule-${rule}`)?.text ?? "";
     if (quote === undefined || toWords(section).includes(toWords(quote))) return [];
     return [
       [["citations", index], `a citation quotes "${quote}", which its first rule doesn't say; copy the lesson's words`],

@@ -1,6 +1,7 @@
 /** The house rule on what a lesson folds away: its recipes, its explanations, and its "What if?" questions. */
-import { parseSteps, type StepText } from "@workbook/course/internal/pages/recipes";
+
 import { exerciseIds } from "@workbook/grading";
+import { findSection, parseLesson, type Step } from "@workbook/grading/internal/lesson";
 import { whatIfFile } from "../lessons/what-if-questions.ts";
 import type { Finding, Project, Rule } from "./rule.ts";
 
@@ -12,14 +13,14 @@ export const lessonFolds: Rule = {
 function checkLesson(project: Project, id: string): Finding[] {
   const path = `exercises/${id}/README.md`;
   if (!project.has(path)) return [];
-  const lesson = project.text(path);
+  const lesson = parseLesson(project.text(path));
 
-  const findings = parseSteps(lesson).flatMap((step): Finding[] => {
+  const findings = lesson.steps.flatMap((step): Finding[] => {
     const message = findRecipeProblem(step) ?? findWhyProblem(step);
-    return message ? [{ path, line: project.lineAt(path, lesson.indexOf(`## Step ${step.number}:`)), message }] : [];
+    return message ? [{ path, line: step.line, message }] : [];
   });
 
-  const showsQuestions = /^## What if\?$.*<!-- what-if:/ms.test(lesson);
+  const showsQuestions = findSection(lesson, "what-if")?.blocks.some(({ text }) => text.includes("<!-- what-if:"));
   if (project.has(whatIfFile(id)) && !showsQuestions) {
     const fix = 'add the heading "## What if?", and below it <!-- what-if: --><!-- /what-if -->';
     findings.push({ path, message: `it doesn't show the questions of ${whatIfFile(id)}; ${fix}` });
@@ -27,19 +28,21 @@ function checkLesson(project: Project, id: string): Finding[] {
   return findings;
 }
 
-const foldLayout = "put <details>, its <summary> and </details> on lines of their own, and blank lines around the text";
+/** In any other layout, GitHub and the site show a fold's Markdown as it's typed. */
+const foldLayout = /^<details>\n<summary>[^\n]+<\/summary>\n\n.+\n\n<\/details>$/s;
+const layoutFix = "put <details>, its <summary> and </details> on lines of their own, and blank lines around the text";
 
-function findWhyProblem({ number, text, why }: StepText): string | undefined {
-  if (!text.includes("Why this works</summary>")) return undefined;
-  if (why === undefined) return `"Why this works" of step ${number} can't be read; ${foldLayout}`;
-  if (why.includes("<details")) return `"Why this works" of step ${number} holds another fold; move that out of it`;
-  return undefined;
+function findWhyProblem({ number, why }: Step): string | undefined {
+  if (!why) return undefined;
+  if (!foldLayout.test(why.text)) return `"Why this works" of step ${number} can't be read; ${layoutFix}`;
+
+  const holdsFold = why.children.some(({ type, role }) => type === "fold" && role !== "scenes");
+  return holdsFold ? `"Why this works" of step ${number} holds another fold; move that out of it` : undefined;
 }
 
-function findRecipeProblem({ number, text, recipe }: StepText): string | undefined {
-  if (!text.includes("Show me how</summary>")) return undefined;
-  if (recipe === undefined) return `the recipe of step ${number} can't be read; ${foldLayout}`;
-  if (!text.includes("\n**Goal:** "))
-    return `step ${number} folds its recipe, but states no goal; add a paragraph that starts with **Goal:**`;
+function findRecipeProblem({ number, goal, recipe }: Step): string | undefined {
+  if (!recipe) return undefined;
+  if (!foldLayout.test(recipe.text)) return `the recipe of step ${number} can't be read; ${layoutFix}`;
+  if (!goal) return `step ${number} folds its recipe, but states no goal; add a paragraph that starts with **Goal:**`;
   return undefined;
 }

@@ -1,11 +1,9 @@
 /** `hint`: shows a hint at one of three levels, or a step's recipe (the lesson's "Show me how" instructions). */
-
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { printJson } from "@workbook/course/internal/json";
-import { parseSteps, type StepText, toPlainText } from "@workbook/course/internal/pages/recipes";
+import { spellOutFigures, toPlainText } from "@workbook/course/internal/pages/lesson-text";
 import { recordHint } from "@workbook/course/internal/progress";
 import { findExercises, npmRun, readHints, shortName } from "@workbook/grading/course";
+import { readParsedLesson, type Step } from "@workbook/grading/internal/lesson";
 import { Command, InvalidArgumentError } from "commander";
 import { findLearnerStep, findStepToOffer, parseStep } from "../checkpoints/access.ts";
 import { bold, dim } from "../colours.ts";
@@ -77,9 +75,8 @@ export function listHints(id: string, number: string): string {
   return [...listing, ...offerRecipe(id, number).map((offer) => dim(offer))].join("\n");
 }
 
-function findStep(id: string, number: number): StepText | undefined {
-  const lesson = readFileSync(join(root, "exercises", id, "README.md"), "utf8");
-  return parseSteps(lesson).find((step) => step.number === number);
+function findStep(id: string, number: number): Step | undefined {
+  return readParsedLesson(root, id).steps.find((step) => step.number === number);
 }
 
 /** A recipe is part of the lesson, so reading it leaves no trace in the learner's progress. */
@@ -90,8 +87,9 @@ function printRecipe(id: string, options: Options): void {
   if (!step) throw new Error(`${id} has no step ${number}; its steps are in ${lesson}`);
   if (!step.recipe) throw new Error(`step ${number} folds no recipe away; read its instructions in ${lesson}`);
 
-  if (options.json) return printJson("recipe", { exercise: id, step: number, text: step.recipe });
-  print(`${bold(`Step ${number}: ${step.title}`)}\n${indented(toPlainText(step.recipe), 0)}\n`);
+  const text = spellOutFigures(step.recipe.children);
+  if (options.json) return printJson("recipe", { exercise: id, step: number, text });
+  print(`${bold(step.heading)}\n${indented(toPlainText(text), 0)}\n`);
 }
 
 /** A line that says how to see the recipe of the learner's step, if it has one. */

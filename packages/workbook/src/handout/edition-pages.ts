@@ -2,10 +2,12 @@
  * Adapts a Markdown page to the exercises of an edition. It regenerates the course's tables, drops the passages that
  * need other exercises, and turns links to missing files into plain text.
  */
+
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { courseTables } from "@workbook/course/internal/pages/course-tables";
 import { maskCode, relativeUrl } from "@workbook/course/internal/pages/markdown";
+import { parseLesson } from "@workbook/grading/internal/lesson";
 import { listVisibleMutants } from "./black-boxes.ts";
 
 export interface EditionContents {
@@ -36,13 +38,13 @@ export function adaptPage(page: string, text: string, edition: EditionContents):
   return repairLinks(page, isLesson ? redirectToInstructor(dropCheckpointOffers(passages)) : passages, edition);
 }
 
-/**
- * The paragraph in which a step that repeats an earlier exercise offers its checkpoint. An edition has no checkpoints.
- */
-const checkpointOffer = /^To take its finished code, run `[^`\n]+`\.\n\n/gm;
-
-function dropCheckpointOffers(text: string): string {
-  return text.replace(checkpointOffer, "");
+/** A step that repeats an earlier exercise offers its checkpoint, but an edition has no checkpoints. */
+function dropCheckpointOffers(lesson: string): string {
+  const offers = parseLesson(lesson).blocks.filter(({ role }) => role === "checkpoint-offer");
+  const lines = lesson.split("\n");
+  // An offer takes one line, and a blank one follows it.
+  for (const { line } of offers.toReversed()) lines.splice(line - 1, lines[line]?.trim() === "" ? 2 : 1);
+  return lines.join("\n");
 }
 
 /** A lesson's pointer to its notes, such as "The answers are in `solutions/ID/NOTES.md`", would lead nowhere. */

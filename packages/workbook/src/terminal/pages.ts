@@ -2,14 +2,14 @@
  * The texts that the watch and the dashboard show when a key asks for them: a step of the lesson, a hint, and another
  * command's output.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { parseSteps, type SectionText, toAnchor, toStory } from "@workbook/course/internal/pages/recipes";
-import { readConclusion, readExperiments, readSteps } from "@workbook/course/internal/practice";
+import { toAnchor, toStory } from "@workbook/course/internal/pages/lesson-text";
 import { recordHint } from "@workbook/course/internal/progress";
 import { homeOf, npmRun, shortName } from "@workbook/grading/course";
 import { nameHint, type OfferedHint } from "@workbook/grading/feedback";
+import { readParsedLesson, type Section } from "@workbook/grading/internal/lesson";
 import { bold, dim, green } from "../colours.ts";
 import { listHints, offerCheckpoint, offerRecipe } from "../commands/hint.ts";
 import { root } from "../installation.ts";
@@ -20,44 +20,43 @@ import { describeKeys, Screen } from "./screen.ts";
 /** A step's text and goal, and where to read it with its pictures. */
 export function describeStep(id: string, number: number, siteUrl?: string): { text: string; url: string } {
   const path = join("exercises", id, "README.md");
-  const file = [homeOf(root), root].map((folder) => join(folder, path)).find(existsSync);
-  const step = file && parseSteps(readFileSync(file, "utf8")).find((one) => one.number === number);
-  const lessonUrl = siteUrl ? toLessonUrl(siteUrl, id) : pathToFileURL(file ?? join(root, path)).href;
+  const course = existsSync(join(homeOf(root), path)) ? homeOf(root) : root;
+  const step = readParsedLesson(course, id).steps.find((candidate) => candidate.number === number);
+  const lessonUrl = siteUrl ? toLessonUrl(siteUrl, id) : pathToFileURL(join(course, path)).href;
   if (!step) return { text: `${bold(id)} has no text for each step. Its lesson:\n${lessonUrl}\n`, url: lessonUrl };
 
-  const title = `Step ${number}: ${step.title}`;
-  const url = `${lessonUrl}#${toAnchor(title, siteUrl ? "site" : "file")}`;
+  const url = `${lessonUrl}#${toAnchor(step.heading, siteUrl ? "site" : "file")}`;
   const notes = [...offerRecipe(id, shortName(root, id), number), `to read the step with its picture: ${toLink(url)}`];
-  const sections = [...step.prelude, { heading: title, text: step.text }].map(formatSection).join("\n\n");
+  const sections = [...step.prelude, step].map(formatSection).join("\n\n");
   return { text: `${bold(id)}  ${sections}\n\n${notes.map((note) => dim(note)).join("\n")}\n`, url };
 }
 
 /** "Why this works" of each step from `first` to `last`. Empty if none of them has one. */
 export function explainSteps(id: string, first: number, last: number): string {
-  const explanations = readSteps(root, id).flatMap(({ number, title, why }) => {
+  const explanations = readParsedLesson(root, id).steps.flatMap(({ number, title, why }) => {
     if (why === undefined || number < first || number > last) return [];
-    return `${green(`✓ Step ${number}: ${title}`)}\n\n${bold("Why this works.")} ${toStory({ text: why })}`;
+    return `${green(`✓ Step ${number}: ${title}`)}\n\n${bold("Why this works.")} ${toStory(why.children)}`;
   });
   return explanations.join("\n\n");
 }
 
 /** The lesson's summary, followed by the titles of the sections that lead up to it. Empty if it has no summary. */
 export function describeSummary(id: string): string {
-  const sections = readConclusion(root, id);
-  const summary = sections.pop();
+  const { conclusion } = readParsedLesson(root, id);
+  const summary = conclusion.at(-1);
   if (!summary) return "";
 
-  const notes = sections.map(({ heading }) => dim(`Press l to read "${heading}".`));
+  const notes = conclusion.slice(0, -1).map(({ heading }) => dim(`Press l to read "${heading}".`));
   return [formatSection(summary), ...notes].join("\n\n");
 }
 
 /** The rest of the lesson after its last step. Empty if it has no summary. */
 export function describeConclusion(id: string): string {
-  return readConclusion(root, id).map(formatSection).join("\n\n");
+  return readParsedLesson(root, id).conclusion.map(formatSection).join("\n\n");
 }
 
-function formatSection(section: SectionText): string {
-  const story = toStory(section).replace(/^(Figure|Goal|Turns green):/gm, (label) => bold(label));
+function formatSection(section: Section): string {
+  const story = toStory(section.blocks).replace(/^(Figure|Goal|Turns green):/gm, (label) => bold(label));
   return `${bold(section.heading)}\n\n${story}`;
 }
 
@@ -70,7 +69,7 @@ function toLessonUrl(siteUrl: string, id: string): string {
 
 /** The texts of a lesson's experiments. */
 export function describeExperiments(id: string): string {
-  const experiments = readExperiments(root, id);
+  const { experiments } = readParsedLesson(root, id);
   if (experiments.length === 0) return `${bold(id)} has no experiments.\n`;
 
   const sections = experiments.map(formatSection);

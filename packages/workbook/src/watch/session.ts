@@ -5,9 +5,9 @@
 import { sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findNext, readCourseStatus } from "@workbook/course/internal/course-status";
-import { readExperiments } from "@workbook/course/internal/practice";
 import type { GradeSettings } from "@workbook/grading";
 import { countHiddenPoints, readHints, shortName } from "@workbook/grading/course";
+import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import { findLearnerStep } from "../checkpoints/access.ts";
 import { bold, dim, green, yellow } from "../colours.ts";
 import { describeReset, resetToStarter } from "../commands/reset.ts";
@@ -264,7 +264,7 @@ export class WatchSession {
 
     return [
       green(verdict),
-      ...(readExperiments(root, exercise).length > 0 ? [`${bold("e")} shows the experiments.`] : []),
+      ...(readParsedLesson(root, exercise).experiments.length > 0 ? [`${bold("e")} shows the experiments.`] : []),
       ...(next ? [`${bold("n")} opens the next exercise: ${next.id}`] : []),
     ].join(" ");
   }

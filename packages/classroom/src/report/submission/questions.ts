@@ -1,6 +1,5 @@
 /** Renders the tab of an oral check. Its answers are folded on a screen, and on sheets of their own in print. */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { findSection, readParsedLesson, toMarkdown } from "@workbook/grading/internal/lesson";
 import { applyEdit } from "../../questions/edits.ts";
 import { maxQuestions, type Question, type Sheet } from "../../questions/find-questions.ts";
 import type { Cause } from "../causes.ts";
@@ -85,13 +84,10 @@ ${renderRun(answer.run, answer.message)}`;
 }
 
 function renderLessonQuestions(root: string, task: string): Html | false {
-  const path = join(root, "exercises", task, "README.md");
-  const sections = existsSync(path) ? readFileSync(path, "utf8").split(/^## /m) : [];
+  const section = findSection(readParsedLesson(root, task), "questions");
+  if (!section) return false;
+
   // The lesson's links lead nowhere from this page.
-  const text = sections
-    .find((section) => section.startsWith("Questions"))
-    ?.replace(/^.*|<a id=.*?<\/a>|\[([^\]]*)\]\(.*?\)/g, "$1");
-  return (
-    text !== undefined && html`<h3>The lesson's own questions</h3><div class="prose">${renderMarkdown(text)}</div>`
-  );
+  const text = toMarkdown(section.blocks).replace(/<a id=.*?<\/a>|\[([^\]]*)\]\(.*?\)/g, "$1");
+  return html`<h3>The lesson's own questions</h3><div class="prose">${renderMarkdown(text)}</div>`;
 }

@@ -15,7 +15,7 @@ export function useExperiment(
   const stored = readStored(storageName);
   /** The solution from which the reader started. It's stored, so that they can still undo after a reload. */
   const solution = shallowRef<Files | undefined>(isStringRecord(stored) ? new Map(Object.entries(stored)) : undefined);
-  const part = computed(() => (lessonPart()?.isExperiment ? lessonPart() : undefined));
+  const part = computed(() => (lessonPart()?.kind === "experiment" ? lessonPart() : undefined));
 
   const findSolvedFiles = () => {
     const { results, isOutdated, files } = bench() ?? {};

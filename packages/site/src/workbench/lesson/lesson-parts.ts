@@ -2,14 +2,13 @@
  * Cuts a rendered lesson into parts, so that the split view can show one at a time. Every block of the lesson is in one
  * of them.
  */
+import type { Role } from "@workbook/grading/internal/lesson";
 import { foldCommands } from "./fold-commands.ts";
 
-/** The opening, the task, a step, the summary, the rules, or another section. */
 export interface LessonPart {
-  readonly kind: "opening" | "task" | "step" | "summary" | "rules" | "section";
+  /** The role of its heading, as `markdown/lesson-roles.ts` has marked it. */
+  readonly kind: Role | "opening" | "section";
   readonly title: string;
-  /** True for a section in which the reader breaks working code. */
-  readonly isExperiment: boolean;
   /** The learner's file that an experiment changes, if its text names one. */
   readonly file: string | undefined;
   /** True for a step that repeats an earlier exercise. Its text has an element `.offers-code` for the finished code. */
@@ -44,7 +43,6 @@ interface Section {
 const runSelector = "story-figure, [data-run]";
 /** The split view has an editor of its own. */
 const needlessOffers = '.opens-task, [data-experiment="copy"]';
-const stepPrefix = /^Step \d+: /;
 
 /** One part for each heading of the first or second level. */
 export function splitLesson(article: Element): readonly LessonPart[] {
@@ -71,22 +69,26 @@ export function splitLesson(article: Element): readonly LessonPart[] {
 
 function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
   const title = heading.textContent.replace(/\u200B/g, "").trim();
-  const kind = classify(heading, title);
+  const kind = heading.matches("h1") ? "opening" : (readRole(heading) ?? "section");
   const anchors = [...listAnchors(heading), ...oldAnchors, ...blocks.flatMap(listAnchors)];
 
-  const why = blocks.find((block) => block.querySelector(":scope > summary")?.textContent === "Why this works");
+  const why = blocks.find((block) => readRole(block) === "why");
   why?.classList.add("why");
 
   const runs = kind === "opening" || kind === "step" ? blocks.filter((block) => block.matches(runSelector)) : [];
   const { picture, board, caption } = findMainRun(runs, blocks);
 
-  const facts = blocks.find(({ textContent }) => textContent.startsWith("Before this:"));
+  const facts = blocks.find((block) => readRole(block) === "facts");
+  // The split view has a button for that.
+  for (const howToStart of facts?.querySelectorAll('[data-role="commands"], .how-to-start') ?? []) howToStart.remove();
+
   const prose = blocks.filter((block) => ![board, facts, ...caption].includes(block) && !block.matches(needlessOffers));
   const isLead = (block: Element) => board !== undefined && blocks.indexOf(block) < blocks.indexOf(board);
 
   for (const block of prose) {
-    if (/^Turns (green|red)/.test(block.textContent)) block.classList.add("tip");
-    if (kind === "step" && block.textContent.startsWith("Turns green")) block.classList.add("turns-green");
+    const role = readRole(block);
+    if (role === "turns-green" || role === "turns-red") block.classList.add("tip");
+    if (kind === "step" && role === "turns-green") block.classList.add("turns-green");
   }
 
   const repeatLink = prose.map((block) => block.querySelector('a[href$="#steps-that-repeat"]')).find(Boolean);
@@ -101,8 +103,7 @@ function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
     kind,
     file: codeSpans.map(({ textContent }) => /^src\/(\S+\.ts)$/.exec(textContent)?.[1]).find(Boolean),
     isRepeat: Boolean(repeatLink),
-    title: title.replace(stepPrefix, ""),
-    isExperiment: /^Experiment( \d+)?: /.test(title),
+    title: kind === "step" ? title.slice(title.indexOf(": ") + 2) : title,
     anchors,
     lead: toHtml(foldCommands(prose.filter(isLead))),
     text: toHtml(foldCommands(prose.filter((block) => !isLead(block)))),
@@ -111,17 +112,12 @@ function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
     fitsBesideRun: runs.length === 1 && !prose.some((block) => block.matches('table, .picture, [class*="language-"]')),
     why: why ? toHtml(foldCommands([...why.children].slice(1))) : "",
     caption: toHtml(caption),
-    // The rest of that line says how to start, which the split view's own button does.
-    facts: facts?.innerHTML.split(" · <strong>Start:")[0] ?? "",
+    facts: facts?.innerHTML ?? "",
   };
 }
 
-function classify(heading: Element, title: string): LessonPart["kind"] {
-  if (heading.matches("h1")) return "opening";
-  if (title === "Your task") return "task";
-  if (title === "Summary") return "summary";
-  if (title === "The rules") return "rules";
-  return stepPrefix.test(title) ? "step" : "section";
+function readRole(block: Element): Role | null {
+  return block.getAttribute("data-role") as Role | null;
 }
 
 /** The run that a part is about: its first figure of a failure, or else its first run. */

@@ -17,7 +17,7 @@ export function findNextStop(parts: readonly LessonPart[], from: LessonPart, ste
 export function listEnding(parts: readonly LessonPart[]): LessonPart[] {
   const laterParts = parts.slice(parts.findLastIndex(({ kind }) => kind === "step") + 1);
   const summaryIndex = laterParts.findIndex(({ kind }) => kind === "summary");
-  return laterParts.filter((part, index) => index <= summaryIndex || part.isExperiment || part.title === "What if?");
+  return laterParts.filter(({ kind }, index) => index <= summaryIndex || kind === "experiment" || kind === "what-if");
 }
 
 /**
@@ -40,7 +40,7 @@ export function useEnding(exercise: string, { parts, part }: LessonPosition, isS
   };
   watch([part, isSolved], ([opened], [left]) => {
     if (left !== opened && opened?.kind !== "rules") markSeen(left);
-    if (!opened?.isExperiment) markSeen(opened);
+    if (opened?.kind !== "experiment") markSeen(opened);
   });
 
   return { next: computed(() => unseen.value[0]), markSeen };

@@ -11,13 +11,13 @@ import { linkTo } from "./lesson-position.ts";
 import RepeatedStep from "./repeated-step.vue";
 import StepRun from "./step-run.vue";
 
-const referenceTitle = /^(The (rules|messages|commands|interface)$|What you can call|What's fixed|How your code)/;
+const referenceKinds = new Set(["rules", "reference", "bounds"]);
 
 const { panes, part } = defineProps<{ panes: LessonPanes; part: LessonPart }>();
 const { parts, steps, summary } = panes.position;
 const article = ref<HTMLElement>();
 const next = computed(() => parts.value[parts.value.indexOf(part) + 1]);
-const isAside = part.kind === "section" || part.kind === "rules";
+const isAside = !["opening", "task", "step", "summary"].includes(part.kind);
 const isPassed = computed(() => panes.isPassed(part));
 const isLastStop = part === listEnding(parts.value).at(-1);
 const isEnd = part === (summary.value ?? steps.value.at(-1));
@@ -25,7 +25,7 @@ const isEnd = part === (summary.value ?? steps.value.at(-1));
 const furtherParts = computed(() => {
   if (isEnd || isLastStop) return parts.value.slice(parts.value.indexOf(part) + 1);
   const offersReference = part.kind === "task" || part.kind === "step";
-  return offersReference ? parts.value.filter(({ title }) => referenceTitle.test(title)) : [];
+  return offersReference ? parts.value.filter(({ kind }) => referenceKinds.has(kind)) : [];
 });
 const observer = new ResizeObserver(measureRoom);
 

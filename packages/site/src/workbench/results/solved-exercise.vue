@@ -24,7 +24,7 @@ const count = (number: number, one: string, several = `${one}s`) =>
 <template>
   <section class="report solved" aria-label="What was proved">
     <div class="acts">
-      <a v-if="nextPart?.isExperiment" :href="linkTo(nextPart)">{{ nextPart.title }}</a>
+      <a v-if="nextPart?.kind === 'experiment'" :href="linkTo(nextPart)">{{ nextPart.title }}</a>
       <NextDestinations :exercise="bench.exercise" />
       <a v-if="practice?.hasQuestions" href="#what-if">Answer “What if?”</a>
       <a v-if="practice?.hasHunts" :href="withBase(`/hunts.html#${id}`)">Hunt a bug</a>

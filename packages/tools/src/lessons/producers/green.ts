@@ -1,8 +1,10 @@
 /** The `green` marker: lists the visible requirements that pass ("turn green") once the surrounding step is done. */
+
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { readExercise } from "@workbook/grading";
+import { parseLesson } from "@workbook/grading/internal/lesson";
 import { expectArgs, type Producer } from "../producer.ts";
 import { listRequirements, parse, type RequirementCall } from "../syntax.ts";
 
@@ -25,9 +27,9 @@ export const green: Producer = {
 
 /** The number of the step that a line of a lesson is in. */
 function findStepNumber(lesson: string, line: number): number | undefined {
-  const linesAbove = lesson.split("\n").slice(0, line);
-  const [, number] = /^## Step (\d+):/.exec(linesAbove.findLast((text) => text.startsWith("## ")) ?? "") ?? [];
-  return number === undefined ? undefined : Number(number);
+  const { sections, steps } = parseLesson(lesson);
+  const section = sections.findLast((candidate) => candidate.line <= line);
+  return steps.find((step) => step.line === section?.line)?.number;
 }
 
 export function describeRequirement({ id, title }: RequirementCall): string {

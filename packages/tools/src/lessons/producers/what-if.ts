@@ -1,7 +1,8 @@
 /** The `what-if` marker: a lesson's questions with their folded answers, followed by links to more practice. */
-import { readFileSync } from "node:fs";
+
 import { join, posix } from "node:path";
 import { findPractice } from "@workbook/course/internal/practice";
+import { findSection, readParsedLesson } from "@workbook/grading/internal/lesson";
 import type { Marker } from "../marker.ts";
 import { expectArgs, type GeneratedBlock, type Producer, type ProducerContext } from "../producer.ts";
 import { listOptions, readWhatIfQuestions, type WhatIfQuestion } from "../what-if-questions.ts";
@@ -51,7 +52,7 @@ function toCounterexampleMarker(marker: Marker, page: string, question: WhatIfQu
 /** This needs no grade, because the self-test fails unless every variant passes every requirement. */
 function describeWhatHolds({ holds }: WhatIfQuestion, { root, page }: ProducerContext): GeneratedBlock {
   const calls = readRequirements(join(root, posix.dirname(page), "test")).filter(({ id }) => id === holds);
-  const statesBounds = /^## How your code is checked$/m.test(readFileSync(join(root, page), "utf8"));
+  const statesBounds = findSection(readParsedLesson(root, exerciseOf(page)), "bounds") !== undefined;
   const bounds = statesBounds ? "[the checker's bounds](#how-your-code-is-checked)" : "the checker's bounds";
   const verdict = `A solution with this change passes every requirement, within ${bounds}.`;
   return { text: `**Still holds:** ${calls.map(describeRequirement).join(" · ")}. ${verdict}` };
