@@ -7,15 +7,11 @@
 import { join } from "node:path";
 import { gradedClass, task } from "@workbook/classroom/internal/test/graded-class";
 import { writeFiles } from "@workbook/test-kit";
-import { expect, test, vi } from "vitest";
-import { code, course, gradebook, onCanvas, zip } from "./class-course.ts";
+import { expect, test } from "vitest";
+import { code, course, gradebook, onCanvas, stubGraderHash, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 /** Ann has 10 points, and Bo has 20. */
 async function gradedCourse(table = gradebook(["", ""])) {

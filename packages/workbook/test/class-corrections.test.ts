@@ -7,15 +7,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { hasGit, writeFiles } from "@workbook/test-kit";
-import { expect, test, vi } from "vitest";
-import { code, course, first, gradebook, onCanvas, secondTask, type, zip } from "./class-course.ts";
+import { expect, test } from "vitest";
+import { code, course, first, gradebook, onCanvas, secondTask, stubGraderHash, type, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 /** Ann is on time, Bo is two days late, and Cy is missing. */
 async function gradedCourse() {

@@ -9,12 +9,24 @@ import { buffer } from "node:stream/consumers";
 import { ClassToGrade, type Grade, type Look } from "@workbook/classroom";
 import { record } from "@workbook/classroom/internal/test/graded-class";
 import { createTempFolder } from "@workbook/test-kit";
-import { expect, onTestFinished, vi } from "vitest";
+import { beforeAll, expect, onTestFinished, vi } from "vitest";
 import { ZipFile } from "yazl";
+import * as graderHashes from "../../classroom/src/grade/grader-hash.ts";
 import { contentsOf } from "../../intake/src/files.ts";
 import { inThisProcess } from "./command.ts";
 
 const grader = { maxPoints: 100 };
+
+/**
+ * Stubs the grader's hash for a test file, because computing it would take most of each command's time. With `vi.mock`,
+ * the file would have to load all commands again.
+ */
+export function stubGraderHash(): void {
+  beforeAll(() => {
+    const stub = vi.spyOn(graderHashes, "graderHash").mockReturnValue("grader");
+    return () => stub.mockRestore();
+  });
+}
 
 /** For the rest of the test, the course has another grader, which gives no more than these points. */
 export function changeGrader(maxPoints: number): void {

@@ -9,7 +9,7 @@ import { readFileSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { classFolder, downloadsOf } from "@workbook/classroom";
 import { writeFiles } from "@workbook/test-kit";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import {
   code,
   course,
@@ -19,17 +19,14 @@ import {
   onCanvas,
   onMoodle,
   secondTask,
+  stubGraderHash,
   type,
   worksheet,
   zip,
 } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 async function annsUpload(points: number, packed: number): Promise<Buffer> {
   return zip({ [onCanvas(0, "work.zip", 100 * packed, packed > 10)]: await zip(code(points), packed) });

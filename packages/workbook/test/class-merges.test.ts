@@ -8,18 +8,14 @@ import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readClass } from "@workbook/classroom";
 import { hasGit, writeFiles } from "@workbook/test-kit";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { findClusters } from "../../classroom/src/report/clusters.ts";
 import { contentsOf } from "../../intake/src/files.ts";
-import { code, course, first, gradebook, onCanvas, secondTask, type, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, secondTask, stubGraderHash, type, zip } from "./class-course.ts";
 import { commit, pull, share } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 /** Ann has 10 points, and Bo has 16 because he is two days late. */
 async function gradedCourse() {

@@ -5,14 +5,11 @@
  * @module-tag classes
  */
 import { hasGit } from "@workbook/test-kit";
-import { test, vi } from "vitest";
+import { test } from "vitest";
+import { stubGraderHash } from "../class-course.ts";
 import { checkTerms, platforms } from "./terms.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 test.for(platforms)("on %s, every command keeps the invariants of a class", async (platform, { skip }) => {
   skip(platform === "git" && !hasGit, "needs Git");

@@ -5,15 +5,12 @@
  * @module-tag release
  * @module-tag classes
  */
-import { test, vi } from "vitest";
+import { test } from "vitest";
+import { stubGraderHash } from "../class-course.ts";
 import { checkMerges } from "./merges.ts";
 import { checkTerms, platforms } from "./terms.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 const cases = platforms.flatMap((platform, index) =>
   [1, 2, 3].map((round) => ({ platform, seed: 10 * round + index })),

@@ -5,14 +5,11 @@
  * @module-tag classes
  */
 import { hasGit } from "@workbook/test-kit";
-import { test, vi } from "vitest";
+import { test } from "vitest";
+import { stubGraderHash } from "../class-course.ts";
 import { checkMerges } from "./merges.ts";
 
-// Hashing the real grader would take most of each command's time.
-vi.mock(import("../../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
-  ...(await importOriginal()),
-  graderHash: () => "grader",
-}));
+stubGraderHash();
 
 test.skipIf(!hasGit).for(["canvas", "moodle"] as const)(
   "on %s, no merge undoes a decision in silence, or brings back a forgotten student (needs Git)",
