@@ -16,6 +16,21 @@ type LoadResponse = Extract<WorkerResponse, { kind: "loaded" }>;
 export class WorkerExitedError extends Error {}
 
 let idleWorkers: WorkerProcess[] = [];
+let isReusingWorkers = false;
+
+/**
+ * Lets a worker that has finished one grade take the next, so that V8 optimizes the engine only once. This is for a
+ * long series of grades of trusted code.
+ *
+ * @returns a function that turns this off, and ends the idle workers
+ */
+export function reuseWorkers(): () => Promise<void> {
+  isReusingWorkers = true;
+  return async () => {
+    isReusingWorkers = false;
+    await Promise.all(idleWorkers.splice(0).map((worker) => worker.terminate()));
+  };
+}
 
 /** Starts a worker for the next grade. If no grade takes it, it doesn't keep this process alive. */
 export function startSpareWorker(packages: string): WorkerProcess {
@@ -49,7 +64,7 @@ export function takeWorker(packages: string, tests: readonly LoadedTest[] = []):
   const staleWorkers = idleWorkers.filter(
     (worker) => worker.packages !== packages || worker.hasEnded || !worker.hasLoaded(tests),
   );
-  for (const worker of staleWorkers) void worker.end();
+  for (const worker of staleWorkers) void worker.terminate();
   idleWorkers = idleWorkers.filter((worker) => !staleWorkers.includes(worker));
   return idleWorkers.pop() ?? new WorkerProcess(packages);
 }
@@ -184,8 +199,18 @@ export class WorkerProcess {
     this.send({ kind: "stop" });
   }
 
-  /** Ends the process, and all processes that it has started. */
+  /** Ends the caller's use of this worker. The process ends too, unless {@link reuseWorkers} keeps it. */
   async end(): Promise<void> {
+    if (!isReusingWorkers || this.isConfined || this.hasEnded) return this.terminate();
+
+    // The next grade may have other code under the same names.
+    this.provide([]);
+    this.tests = "[]";
+    releaseWorker(this);
+  }
+
+  /** Ends the process, and all processes that it has started. */
+  async terminate(): Promise<void> {
     this.send({ kind: "end" });
     await this.exitCause;
   }
