@@ -5,7 +5,7 @@ import type { TestModule } from "vitest/node";
 import { type ResultGroup, Tally, toResult } from "../cli/tally.ts";
 import { print } from "../cli/terminal.ts";
 import { readCpuSeconds } from "../test/processor-time.ts";
-import { maxJobs, selectProjects } from "../test/projects.ts";
+import { countWorkers, maxJobs, selectProjects } from "../test/projects.ts";
 import { runVitest } from "../test/run-vitest.ts";
 import { formatEvent } from "../test/suite-events.ts";
 import { listSuites, type Part, type Suite, toTagFilter } from "../test/suites.ts";
@@ -43,7 +43,8 @@ async function runSuite({ id, folder, task, files }: Suite): Promise<ResultGroup
   };
 
   const groups: ResultGroup[] = [];
-  const run = { projects: selectProjects(root, files), tag: toTagFilter(part), workers: maxJobs };
+  const workers = runId ? countWorkers(task) : maxJobs;
+  const run = { projects: selectProjects(root, files), tag: toTagFilter(part), workers };
   await runVitest(root, { ...run, bails: bail === "true", onFileEnd }, (group) => groups.push(group));
 
   const reads = findUnhashedReads(root, id, modules);

@@ -1,4 +1,4 @@
-/** The order of `npm test -- --full`: two queues side by side, with the cheap tests first. */
+/** The order of `npm test -- --full`: two queues of similar length side by side, so that no processor is left idle. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { probeLevels } from "@workbook/grading";
@@ -36,19 +36,19 @@ async function runPart(root: string, run: SuiteRun): Promise<void> {
     return runSuites(root, selected, run);
   };
 
-  const testPackagesAndGraders = async () => {
+  const testCodeAndGraders = async () => {
     await runTasks("test:code");
-    await runTasks("test:course", "test:classes", "test:hidden", "test:pages");
     await runVitest(root, { projects: [gradersProject(root)], tag: toTagFilter(part), bails, signal }, onGroup);
   };
 
   // Browser suites replace the built site and the API reference, which the other suites here may read.
-  const testServers = async () => {
+  const testSiteAndCourse = async () => {
     if (hasChromium()) await runTasks("browser:");
     await runTasks("test:repository");
+    await runTasks("test:course", "test:classes", "test:hidden", "test:pages");
   };
 
-  await Promise.all([testPackagesAndGraders(), testServers()]);
+  await Promise.all([testCodeAndGraders(), testSiteAndCourse()]);
 }
 
 /** What tests need from the machine. turbo hashes this, so a test that was skipped runs once its tool is installed. */

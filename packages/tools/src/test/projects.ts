@@ -16,6 +16,14 @@ export const selfTestProjects = ["smoke", "graders"];
 /** More model checkers at a time would exhaust a laptop's memory. */
 export const maxJobs = Math.min(4, availableParallelism());
 
+/**
+ * The workers of one suite in a full run. Each has to load and optimize the same modules, so the many small `test:code`
+ * suites get one each, and run side by side instead.
+ */
+export function countWorkers(task: string): number {
+  return task === "test:code" ? 1 : maxJobs;
+}
+
 /** Tag a file with `@module-tag thorough` in its first comment, and a test or a suite with `{ tags: "thorough" }`. */
 export const tags = [
   { name: "thorough", description: "slow: run by npm test -- --full" },

@@ -8,7 +8,7 @@ import { isInterrupted, trackChild } from "../cli/interrupt.ts";
 import { type ResultGroup, toResult } from "../cli/tally.ts";
 import { showProgress } from "../cli/terminal.ts";
 import { turboExecArgs } from "../tasks/turbo.ts";
-import { maxJobs } from "./projects.ts";
+import { countWorkers, maxJobs } from "./projects.ts";
 import { parseEvent } from "./suite-events.ts";
 import type { Part, Suite } from "./suites.ts";
 
@@ -58,14 +58,10 @@ export async function runSuites(root: string, suites: readonly Suite[], run: Sui
 }
 
 function startTurbo(root: string, suites: readonly Suite[], { part, bails }: SuiteRun, runId: string) {
-  // Browser suites share the built site. The others each have several workers already.
-  const usesBrowser = suites.some(({ task }) => task.startsWith("browser:"));
-  const concurrency = usesBrowser ? 1 : Math.ceil(availableParallelism() / (2 * maxJobs));
-
   const [command, argv, { cwd, env }] = turboExecArgs(
     root,
     ...suites.map(({ id }) => id),
-    `--concurrency=${concurrency}`,
+    `--concurrency=${countParallelSuites(suites)}`,
     `--continue=${bails ? "never" : "always"}`,
     "--log-order=stream",
     "--log-prefix=none",
@@ -75,4 +71,11 @@ function startTurbo(root: string, suites: readonly Suite[], { part, bails }: Sui
   const turbo = spawn(command, argv, { cwd, env: { ...env, ...settings }, stdio: ["ignore", "pipe", "pipe"] });
   trackChild(turbo);
   return turbo;
+}
+
+function countParallelSuites(suites: readonly Suite[]): number {
+  // Browser suites share the built site.
+  if (suites.some(({ task }) => task.startsWith("browser:"))) return 1;
+  if (suites.every(({ task }) => countWorkers(task) === 1)) return maxJobs;
+  return Math.ceil(availableParallelism() / (2 * maxJobs));
 }
