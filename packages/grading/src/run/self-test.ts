@@ -30,7 +30,6 @@ import { definesRequirement, isCourseFile, requirementFiles } from "./requiremen
 import { runCourseRequirements, runFiles } from "./run-requirements.ts";
 import { type CheckResult, checkSmokeTargets, checkTargets } from "./self-test-checks.ts";
 
-export { reuseWorkers } from "./worker-pool.ts";
 export { runCourseRequirements };
 
 /** The settings of a self-test. The exercises determine the targets. */

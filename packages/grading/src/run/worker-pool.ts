@@ -16,21 +16,6 @@ type LoadResponse = Extract<WorkerResponse, { kind: "loaded" }>;
 export class WorkerExitedError extends Error {}
 
 let idleWorkers: WorkerProcess[] = [];
-let isReusingWorkers = false;
-
-/**
- * Lets a worker that has finished one grade take the next, so that V8 optimizes the engine only once. This is for a
- * long series of grades of trusted code.
- *
- * @returns a function that turns this off, and ends the idle workers
- */
-export function reuseWorkers(): () => Promise<void> {
-  isReusingWorkers = true;
-  return async () => {
-    isReusingWorkers = false;
-    await Promise.all(idleWorkers.splice(0).map((worker) => worker.terminate()));
-  };
-}
 
 /** Starts a worker for the next grade. If no grade takes it, it doesn't keep this process alive. */
 export function startSpareWorker(packages: string): WorkerProcess {
@@ -64,7 +49,7 @@ export function takeWorker(packages: string, tests: readonly LoadedTest[] = []):
   const staleWorkers = idleWorkers.filter(
     (worker) => worker.packages !== packages || worker.hasEnded || !worker.hasLoaded(tests),
   );
-  for (const worker of staleWorkers) void worker.terminate();
+  for (const worker of staleWorkers) void worker.end();
   idleWorkers = idleWorkers.filter((worker) => !staleWorkers.includes(worker));
   return idleWorkers.pop() ?? new WorkerProcess(packages);
 }
@@ -199,18 +184,8 @@ export class WorkerProcess {
     this.send({ kind: "stop" });
   }
 
-  /** Ends the caller's use of this worker. The process ends too, unless {@link reuseWorkers} keeps it. */
-  async end(): Promise<void> {
-    if (!isReusingWorkers || this.isConfined || this.hasEnded) return this.terminate();
-
-    // The next grade may have other code under the same names.
-    this.provide([]);
-    this.tests = "[]";
-    releaseWorker(this);
-  }
-
   /** Ends the process, and all processes that it has started. */
-  async terminate(): Promise<void> {
+  async end(): Promise<void> {
     this.send({ kind: "end" });
     await this.exitCause;
   }

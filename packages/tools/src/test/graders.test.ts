@@ -8,8 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { exerciseIds, findRoot, type RequirementRecord, readExercise } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
-import { reuseWorkers } from "@workbook/grading/self-test";
-import { beforeAll, describe, expect, inject, it, type TestContext } from "vitest";
+import { describe, expect, inject, it, type TestContext } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
 import { checkSlipSample, slipsInGate } from "../checkpoints/slips/self-test.ts";
 import { checkTables } from "../lessons/adversary-tables.ts";
@@ -31,8 +30,6 @@ const isWholeCourse = hasSolutions && !exercises;
 const records: RequirementRecord[] = [];
 /** The exercises whose checkpoints are cheap enough to test on every push (`.ci/run`, "the gate"). */
 const checkpointsInGate = ["00-warm-up", "01-two-phase-commit"];
-
-beforeAll(() => reuseWorkers());
 
 // Fills turbo's cache beside the self-tests, so that the lessons don't have to wait for it.
 const measurements = isWholeCourse ? listShownMeasurements(root) : [];
