@@ -24,7 +24,7 @@ export interface LessonPart {
   readonly picture?: { readonly src: string; readonly alt: string } | undefined;
   /** True if a board takes that picture's place, because it has no story. All other pictures stay in the text. */
   readonly hasBoard: boolean;
-  /** True if it has one run, and otherwise only prose, which a narrow column beside that run can hold. */
+  /** True if it has one run, and no table or wide picture, which a narrow column beside that run can't hold. */
   readonly fitsBesideRun: boolean;
   /** The HTML inside a step's "Why this works"; empty without one. */
   readonly why: string;
@@ -109,7 +109,7 @@ function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
     text: toHtml(foldCommands(prose.filter((block) => !isLead(block)))),
     picture: picture ? { src: picture.src, alt: picture.alt } : undefined,
     hasBoard: board !== undefined,
-    fitsBesideRun: runs.length === 1 && !prose.some((block) => block.matches('table, .picture, [class*="language-"]')),
+    fitsBesideRun: runs.length === 1 && !prose.some((block) => block.matches("table, .picture:not(.plain)")),
     why: why ? toHtml(foldCommands([...why.children].slice(1))) : "",
     caption: toHtml(caption),
     facts: facts?.innerHTML ?? "",
