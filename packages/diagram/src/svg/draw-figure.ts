@@ -22,6 +22,8 @@ export interface FigureOptions {
   readonly theme?: Theme | "page";
   /** For a story. Default: beside the lanes, if there is room. */
   readonly captions?: "beside" | "below";
+  /** For a story that is short of height: leaves less space between its events. All text keeps its size. */
+  readonly isDense?: boolean;
   readonly heading?: boolean;
   /** Adds a hidden group for each scene but the last, to show while the story is revealed up to that scene. */
   readonly hasPending?: boolean;
@@ -45,6 +47,7 @@ const minCaptionWidth = 190;
 /** The height of a caption's lines, the room above and below it, and that for a number on its left. */
 const captionSizes = {
   story: { line: 20, padding: 11, indent: 10 },
+  dense: { line: 18, padding: 6, indent: 10 },
   events: { line: 17, padding: 8, indent: 40 },
   overview: { line: 16, padding: 2, indent: 40 },
 };
@@ -96,13 +99,16 @@ export function drawFigure(figure: Figure, options: FigureOptions): DrawnFigure 
 interface Caption {
   readonly lines: readonly Line[];
   readonly x: number;
+  readonly line: number;
+  readonly padding: number;
   readonly height: number;
 }
 
 /** Shares the width between the lanes and the captions. */
 function divideWidth(figure: Figure, options: FigureOptions) {
   const { form, lanes, scenes } = figure;
-  const { line, padding, indent } = captionSizes[form];
+  const { isDense = false } = options;
+  const { line, padding, indent } = captionSizes[isDense ? "dense" : form];
   const room = Math.floor(options.width);
   const column = form === "story" ? Math.max(205, Math.round(room * 0.31)) : 260;
   const share = Math.min(room - column, form === "overview" ? 290 : 60 * lanes.length + Math.round(room * 0.55) - 150);
@@ -115,14 +121,16 @@ function divideWidth(figure: Figure, options: FigureOptions) {
   const x = hasCaptionsBelow ? margin + numberWidth : spread.width + indent;
   const captions = scenes.map(({ caption, details = [parseCaption(caption)] }): Caption => {
     const lines = details.flatMap((paragraph) => wrapLine(paragraph, width - x - margin));
-    return { lines, x, height: lines.length * line + 2 * padding };
+    return { lines, x, line, padding, height: lines.length * line + 2 * padding };
   });
   const minHeights = captions.map(({ height }) => (hasCaptionsBelow ? 0 : height));
-  return { stage: { ...spread, minHeights }, width, captions, hasCaptionsBelow };
+  return { stage: { ...spread, minHeights, isDense }, width, captions, hasCaptionsBelow };
 }
 
 function numberScene(index: number, width: number): Caption {
-  return { lines: [[{ text: String(index + 1), style: "value" }]], x: width - numberWidth + 2, height: 0 };
+  const { line, padding } = captionSizes.story;
+  const lines: Line[] = [[{ text: String(index + 1), style: "value" }]];
+  return { lines, x: width - numberWidth + 2, line, padding, height: 0 };
 }
 
 /** A story's captions as a numbered list. */
@@ -198,9 +206,9 @@ function drawEndings(figure: Figure, stage: Stage, top: number): Section {
   return { markup: names.markup + element("g", { class: "endings" }, ...texts), bottom: names.bottom + height };
 }
 
-function drawScene({ scenes, form }: Figure, index: number, band: Band, { lines, x }: Caption, width: number) {
+function drawScene({ scenes, form }: Figure, index: number, band: Band, caption: Caption, width: number) {
   const { fault, number = "" } = itemAt(scenes, index);
-  const { line, padding } = captionSizes[form];
+  const { lines, x, line, padding } = caption;
   const colors = fault && faultColors[fault];
   const fill = colors?.ground ?? (index % 2 === 0 ? "var(--band)" : "none");
   const box = { y: band.top, width, height: band.bottom - band.top, rx: form === "story" ? 6 : undefined };

@@ -15,6 +15,8 @@ export interface Stage {
   readonly laneXs: readonly number[];
   /** For each scene, the height that its caption needs. */
   readonly minHeights: readonly number[];
+  /** True for a story whose marks are closer together than usual. */
+  readonly isDense?: boolean;
 }
 
 /** The marks that get more room for labels, each time that they are listed: above them, or before they send. */
@@ -47,6 +49,7 @@ export interface Geometry extends Stage {
 /** A scene's `padding`, the `gap` between a lane's events, and how far a message drops, plus `fan` per lane passed. */
 const spacings = {
   story: { padding: 12, gap: 8, drop: 28, fan: 14 },
+  dense: { padding: 7, gap: 6, drop: 20, fan: 10 },
   events: { padding: 11, gap: 4, drop: 16, fan: 0 },
   overview: { padding: 1, gap: 0, drop: 5, fan: 0 },
 };
@@ -80,7 +83,7 @@ export function spreadLanes({ lanes, marks, spans, form }: Figure, preferredWidt
 }
 
 export function computeGeometry(figure: Figure, stage: Stage, slack: Slack): Geometry {
-  const { padding } = spacings[figure.form];
+  const { padding } = spacings[stage.isDense ? "dense" : figure.form];
   const spots: Spot[] = [];
   const bands: Band[] = [];
   for (const scene of figure.scenes.keys()) {
@@ -112,7 +115,7 @@ export function connectSpots(figure: Figure, stage: Stage, spots: readonly Spot[
 /** @param bands those of the scenes that are complete */
 function placeNextMark(figure: Figure, stage: Stage, slack: Slack, spots: Spot[], bands: Band[]): Spot {
   const top = bands.at(-1)?.bottom ?? 0;
-  const { padding, gap, drop, fan } = spacings[figure.form];
+  const { padding, gap, drop, fan } = spacings[stage.isDense ? "dense" : figure.form];
   const index = spots.length;
   const mark = itemAt(figure.marks, index);
   const half = measureMark(mark.kind);

@@ -1,5 +1,5 @@
 /**
- * `<story-figure>` redraws the picture inside it for the width that it has, and can reveal it scene by scene. It draws
+ * `<story-figure>` redraws the picture inside it for the room that it has, and can reveal it scene by scene. It draws
  * into its shadow root, so a copy of a page's HTML, such as the split view's, comes to life by itself.
  */
 import { drawFigure, type Figure, plainCaption } from "@workbook/diagram/internal/figure";
@@ -25,6 +25,7 @@ const template = `<style>${style}</style>
 
 /** "Play" stays at a scene long enough to look at its arrows and read its caption. */
 const pace = { msPerScene: 1500, msPerWord: 250 };
+const controlsHeight = 31;
 
 class StoryFigure extends HTMLElement {
   private figure: Figure | undefined;
@@ -32,7 +33,8 @@ class StoryFigure extends HTMLElement {
   /** The last scene that is revealed; `undefined` while the whole figure is at rest. */
   private current: number | undefined;
   private timer: number | undefined;
-  private drawnWidth = 0;
+  /** The figure's width and its pane's height when it was last drawn. */
+  private drawnFor = { width: 0, paneHeight: 0 };
   // Drawing changes the height, which an observer's callback mustn't do.
   private readonly resizes = new ResizeObserver(() => requestAnimationFrame(() => this.draw()));
   private readonly themes = new MutationObserver(() => this.followTheme());
@@ -64,6 +66,7 @@ class StoryFigure extends HTMLElement {
     this.followTheme();
     this.draw();
     this.resizes.observe(this);
+    if (this.pane) this.resizes.observe(this.pane);
     this.themes.observe(document.documentElement, { attributeFilter: ["class"] });
   }
 
@@ -90,16 +93,34 @@ class StoryFigure extends HTMLElement {
     this.find(".drawing").classList.toggle("dark", document.documentElement.classList.contains("dark"));
   }
 
+  /** The split view's pane, if this figure is in a part's own text, and not in a fold. */
+  private get pane(): Element | null {
+    return this.matches(".vp-doc > *") ? this.closest("#lesson-pane") : null;
+  }
+
   private draw(): void {
     const width = Math.floor(this.getBoundingClientRect().width);
-    if (!this.figure || width === 0 || width === this.drawnWidth) return;
+    const paneHeight = this.pane?.clientHeight ?? 0;
+    const isCurrent = width === this.drawnFor.width && paneHeight === this.drawnFor.paneHeight;
+    if (!this.figure || width === 0 || isCurrent) return;
 
-    const { markup, scenes, hasCaptionsBelow } = drawFigure(this.figure, { width, theme: "page", hasPending: true });
-    this.drawnWidth = width;
+    const options = { width, theme: "page", hasPending: true } as const;
+    const usual = drawFigure(this.figure, options);
+    // With its captions below it, as on a phone, a figure has to be scrolled anyway.
+    const isDense = !usual.hasCaptionsBelow && usual.height + controlsHeight > this.measureRoom();
+    const { markup, scenes, hasCaptionsBelow } = isDense ? drawFigure(this.figure, { ...options, isDense }) : usual;
+    this.drawnFor = { width, paneHeight };
     this.scenes = scenes;
     this.find(".controls").classList.toggle("repeats-caption", hasCaptionsBelow);
     this.find(".drawing").innerHTML = `${markup}<div class="now"></div>`;
     this.update();
+  }
+
+  /** The height that the figure can have, and still be wholly in view when its part opens. */
+  private measureRoom(): number {
+    const { pane } = this;
+    if (!pane) return Infinity;
+    return pane.getBoundingClientRect().bottom - this.getBoundingClientRect().top - pane.scrollTop;
   }
 
   handleKey(event: KeyboardEvent): void {

@@ -1,6 +1,6 @@
 /** Runs in the browser. It draws diagrams, and finds their defects by measuring the rendered text and lines. */
 import { type Move, type NarratedRun, RunBoard } from "@workbook/diagram/board";
-import { drawFigure, type Figure } from "@workbook/diagram/internal/figure";
+import { drawFigure, type Figure, type FigureOptions } from "@workbook/diagram/internal/figure";
 
 interface Point {
   readonly x: number;
@@ -37,14 +37,15 @@ export function inspectPicture(svg: string, run: NarratedRun | undefined): strin
   ];
 }
 
-/** The defects of a story's figure, as the site draws it for this width. */
-export function inspectFigure(run: NarratedRun, figure: Figure, width: number): string[] {
-  const picture = drawFigure(figure, { width });
+/** The defects of a story's figure, as the site draws it with these options. */
+export function inspectFigure(run: NarratedRun, figure: Figure, options: FigureOptions): string[] {
+  const { width, isDense } = options;
+  const picture = drawFigure(figure, options);
   const defects = [
     ...inspectPicture(picture.markup, run),
     ...(picture.width > width ? [`it's ${picture.width} px wide`] : []),
   ];
-  return defects.map((defect) => `figure at ${width} px: ${defect}`);
+  return defects.map((defect) => `${isDense ? "dense " : ""}figure at ${width} px: ${defect}`);
 }
 
 /**

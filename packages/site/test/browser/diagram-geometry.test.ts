@@ -18,8 +18,8 @@ declare const inspector: typeof Inspector;
 
 /** A phone, the pane beside the editor, and a wide board. */
 const widths = [340, 624, 760];
-/** What a figure gets on a phone, and beside the editor. */
-const figureWidths = [343, 616];
+/** What a figure gets on a phone, and beside the editor in a tall window and in a short one. */
+const figureOptions = [{ width: 343 }, { width: 616 }, { width: 616, isDense: true }];
 const exercises = join(import.meta.dirname, "../../../../exercises");
 const lessons = readdirSync(exercises).filter((id) => existsSync(join(exercises, id, "pictures")));
 
@@ -41,15 +41,15 @@ function inspect(name: string, svg: string, boardWidths = widths): Promise<strin
   // Only a picture without lanes has no run. Another one without it would leave its board unchecked.
   expect(json !== undefined, `${name} embeds its run`).toBe(svg.includes('class="lane"'));
   return page.evaluate(
-    ({ name, svg, json, boardWidths, figureWidths }) => {
+    ({ name, svg, json, boardWidths, figureOptions }) => {
       const run = json === undefined ? undefined : (JSON.parse(json) as NarratedRun);
       const onBoard = run ? boardWidths.flatMap((width) => inspector.inspectBoard(run, width)) : [];
-      const redrawn = figureWidths.flatMap((width) =>
-        run?.figure ? inspector.inspectFigure(run, run.figure, width) : [],
+      const redrawn = figureOptions.flatMap((options) =>
+        run?.figure ? inspector.inspectFigure(run, run.figure, options) : [],
       );
       return [...inspector.inspectPicture(svg, run), ...redrawn, ...onBoard].map((defect) => `${name}, ${defect}`);
     },
-    { name, svg, json, boardWidths, figureWidths },
+    { name, svg, json, boardWidths, figureOptions },
   );
 }
 
