@@ -130,8 +130,12 @@ it("the last exercise of a track names the track, and offers the last chapter, t
   await page.reload();
   await headline.waitFor();
   expect(await bench.getByRole("link", { name: "Theory" }).getAttribute("href")).toContain("/03-three-phase-commit/");
-  for (const news of [headline, bench.getByRole("heading", { name: "Summary" })])
-    expect((await news.boundingBox())!.y).toSatisfy((y: number) => y > 0 && y < 360);
+  const paneTop = (await page.locator("#result-pane").boundingBox())!.y;
+  for (const news of [headline, bench.getByRole("heading", { name: "Summary" })]) {
+    const { y } = (await news.boundingBox())!;
+    expect(y, "the news is below the pane's top edge").toBeGreaterThanOrEqual(paneTop);
+    expect(y, "the news is in the screen's upper half").toBeLessThan(360);
+  }
   expect(await page.locator("#result-pane").evaluate((pane) => pane.scrollTop)).toBe(0);
   expect(await page.locator("button.next").textContent()).toMatch(/^Last chapter/);
   expect(await bench.getByRole("link", { name: "the last chapter" }).getAttribute("href")).toBe("/last-chapter.html");

@@ -2,7 +2,7 @@
  * A reader goes through a lesson step by step: a pass looks like one, each part has a URL, and the panes can be
  * resized.
  */
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
@@ -298,16 +298,25 @@ describe("a part of a lesson", () => {
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
     await bench.locator(".row.marked").first().waitFor(longWait);
-    // As in later lessons, most of the run is scrolled out of its window.
-    await findRun(bench).evaluate((run) => run.style.setProperty("margin-top", "2000px"));
-    const hiddenHeight = await bench.locator(".window.figure").evaluate((run) => run.scrollHeight - run.clientHeight);
-    expect(hiddenHeight).toBeGreaterThan(1900);
-    const blank = await page
-      .locator(".split")
-      .evaluate((split) => document.documentElement.scrollHeight - split.getBoundingClientRect().bottom - scrollY);
-    expect(blank).toBeLessThan(1);
-    const pane = page.locator("#result-pane");
-    expect(await pane.evaluate(({ scrollHeight }) => scrollHeight)).toBeLessThan(1000);
+
+    const expectNoBlank = async (run: Locator) => {
+      // As in later lessons, most of the run is scrolled out of its window.
+      await run.evaluate((drawing) => drawing.style.setProperty("margin-top", "2000px"));
+      const measureOverflow = (selector: string) =>
+        bench.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
+      expect(await measureOverflow(".window:visible")).toBeGreaterThan(1900);
+      expect(await measureOverflow(".stage"), "how far the run reaches out of its window").toBeLessThanOrEqual(1);
+
+      const blank = await page
+        .locator(".split")
+        .evaluate((split) => document.documentElement.scrollHeight - split.getBoundingClientRect().bottom - scrollY);
+      expect(blank).toBeLessThan(1);
+      expect(await page.locator("#result-pane").evaluate(({ scrollHeight }) => scrollHeight)).toBeLessThan(1000);
+    };
+    await expectNoBlank(findRun(bench));
+    // Unlike the figure, the board ends with an absolutely positioned element, which its window has to contain.
+    await bench.getByRole("button", { name: "Play on from here" }).click();
+    await expectNoBlank(bench.locator(".board:visible"));
     await page.close();
   });
 
