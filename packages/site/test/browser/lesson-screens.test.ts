@@ -3,6 +3,7 @@
  * each step show their heading, their figure and the primary button without scrolling.
  */
 import { exerciseIds } from "@workbook/grading";
+import { withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
@@ -85,7 +86,7 @@ async function measureScreen(page: Page, name: string) {
 
 /** Starting at the opening: every block can be reached with Next, wide enough to read, and no command is in view. */
 async function checkParts(page: Page, id: string): Promise<void> {
-  const parts = await page.evaluate(readParts);
+  const parts = await withTimeout(`Next to reach the last part of ${id}`, page.evaluate(readParts));
   const blocks = await page.evaluate(readBlocks);
   const everything = parts.map(({ text }) => text).join("\n");
   const pictures = parts.flatMap((part) => part.pictures);

@@ -5,11 +5,11 @@
  */
 
 import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readHints, readMutants } from "@workbook/grading";
 import { readSources } from "@workbook/grading/course";
+import { WatchedProcess } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { copyCourse, runNode } from "@workbook/workbook/internal/test/course-copy";
 import { afterEach, beforeAll, expect, it } from "vitest";
@@ -72,7 +72,7 @@ function askTerminal(id: string): Feedback {
 
 async function askVitest(id: string, name: string): Promise<Feedback> {
   ui = recordOutput(spawn(process.execPath, [...command, "grade", id, "--ui"], { cwd: home }));
-  const [url] = /http\S+/.exec(String(await once(ui.stdout!, "data")))!;
+  const url = await new WatchedProcess(ui).waitForOutput(/http\S+/);
   const { page } = await watchedPage(visit.browser, { height: 720 });
   await page.goto(url);
   await page.getByText(`exercises/${id}`).click(longWait);
