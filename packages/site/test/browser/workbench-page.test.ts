@@ -33,7 +33,8 @@ describe("the workbench on a lesson's page", () => {
     await page.keyboard.press("Control+Enter");
     await summary.getByText("All requirements pass: 100 of 100 points.").waitFor(longWait);
     expect(await bench.locator(".requirements .passed").count()).toBe(4);
-    expect(await bench.getByText("Or skip to Two-phase commit").count()).toBe(1);
+    // The course's progress follows a grade after a short delay.
+    await bench.getByText("Or skip to Two-phase commit").waitFor();
     await page.reload();
     await openedWorkbench(page);
     expect(await summary.textContent()).toContain("All requirements pass");
