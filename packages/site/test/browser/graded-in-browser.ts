@@ -13,7 +13,7 @@ import type { Bundler } from "../../src/bundler/bundler.ts";
 import type { BrowserGrader, GraderPrograms } from "../../src/grader/grader.ts";
 import type { FromGrader } from "../../src/grader/messages.ts";
 
-const workbench = fileURLToPath(new URL("../../src/workbench", import.meta.url));
+const sources = fileURLToPath(new URL("../../src", import.meta.url));
 const wasm = createRequire(import.meta.url).resolve("esbuild-wasm/esbuild.wasm");
 
 /** The page's globals: the grader's classes, and the programs that all grades share. */
@@ -34,7 +34,7 @@ export async function gradingPage(browser: Browser): Promise<Page> {
   const contents = 'export * from "./grader/grader.ts"; export * from "./bundler/bundler.ts";';
   const define = { "import.meta.env.BASE_URL": '"/"' };
   const options = { bundle: true, write: false, format: "iife", globalName: "workbench", define } as const;
-  const { outputFiles } = await build({ ...options, stdin: { contents, resolveDir: workbench }, platform: "browser" });
+  const { outputFiles } = await build({ ...options, stdin: { contents, resolveDir: sources }, platform: "browser" });
   await page.addScriptTag({ content: outputFiles[0]!.text });
   await page.evaluate(
     async ({ bundler, grader }) => {
