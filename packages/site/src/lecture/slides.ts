@@ -70,16 +70,26 @@ function createStorySlide(figure: Figure): Omit<Slide, "heading"> {
   };
 }
 
-/** A tall figure never shrinks. It scrolls below a copy of its lanes' names. */
-function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawing {
-  const drawAt = (scale: number) => ({
+/** A short figure grows. A tall one never shrinks, but its events move closer together if a scene wouldn't fit. */
+function fitStory(figure: Figure, { clientWidth, clientHeight }: HTMLElement, minScale: number) {
+  const drawAt = (scale: number, isDense = false) => ({
     scale,
-    ...drawFigure(figure, { width: stage.clientWidth / scale, theme: "page", heading: false, hasPending: true }),
+    ...drawFigure(figure, { width: clientWidth / scale, theme: "page", heading: false, hasPending: true, isDense }),
   });
   const larger = growthFactors
     .map((factor) => drawAt(minScale * factor))
-    .find(({ width, height, scale }) => width * scale <= stage.clientWidth && height * scale <= stage.clientHeight);
-  const { markup, width, height, scenes, scale } = larger ?? drawAt(minScale);
+    .find(({ width, height, scale }) => width * scale <= clientWidth && height * scale <= clientHeight);
+  if (larger) return larger;
+
+  const usual = drawAt(minScale);
+  const room = clientHeight / minScale - (usual.scenes[0]?.top ?? 0);
+  const hasTallScene = usual.scenes.some(({ top, bottom }) => bottom + overhang - top > room);
+  return hasTallScene ? drawAt(minScale, true) : usual;
+}
+
+/** A tall figure scrolls below a copy of its lanes' names. */
+function drawStory(figure: Figure, stage: HTMLElement, minScale: number): Drawing {
+  const { markup, width, height, scenes, scale } = fitStory(figure, stage, minScale);
   const namesHeight = scenes[0]?.top ?? 0;
 
   stage.innerHTML = `<div class="story" style="--unit: ${scale}px; --names: ${namesHeight}" aria-hidden="true">
