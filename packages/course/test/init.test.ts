@@ -69,8 +69,9 @@ describe("a learner's folder", () => {
     });
   });
 
-  it("lets an editor find the types where npm puts the course", () => {
-    const [place] = read("tsconfig.base.json").compilerOptions.paths["@workbook/*"];
+  const entries = ["*", "grading/internal/function-tests", "properties/internal/anomalies"];
+  it.each(entries)("lets an editor find the types of @workbook/%s where npm puts the course", (entry) => {
+    const [place] = read("tsconfig.base.json").compilerOptions.paths[`@workbook/${entry}`];
     const inCourse = place.replace("./node_modules/distributed-transactions-workbook", root).replace("*", "harness");
     expect(existsSync(inCourse)).toBe(true);
   });

@@ -107,9 +107,13 @@ For a command's options, run \`npm run help COMMAND\`. Your progress is stored o
 /** Adds `paths` to the tsconfig, so that editors find the course's packages in node_modules. */
 function rewriteTsconfig(text: string): string {
   const settings = JSON.parse(text) as { compilerOptions: object };
-  const sources = `./node_modules/${packageName}/packages/*/src/index`;
+  const packages = `./node_modules/${packageName}/packages`;
   // In a learner's edition, the `protocols` package is minified, so it has an `index.d.ts` but no `index.ts`.
-  const paths = { "@workbook/*": [`${sources}.ts`, `${sources}.d.ts`] };
+  const paths = {
+    "@workbook/*": [`${packages}/*/src/index.ts`, `${packages}/*/src/index.d.ts`],
+    "@workbook/grading/internal/function-tests": [`${packages}/grading/src/function-tests.ts`],
+    "@workbook/properties/internal/anomalies": [`${packages}/properties/src/isolation/report.ts`],
+  };
   return formatJson({ compilerOptions: { ...settings.compilerOptions, paths } });
 }
 

@@ -16,6 +16,9 @@ const programs = {
   expect: createRequire(import.meta.url).resolve("@workbook/grading-core/expect"),
 };
 
+/** The entries that requirements import besides a package's main one. An installed course finds only what's built. */
+const subpaths = ["properties/internal/anomalies"];
+
 /** The cache of all grades. It is inside `node_modules`, where Vitest doesn't transform modules. */
 export function cacheFolder(root: string): string {
   return join(root, "node_modules", ".cache", "workbook");
@@ -26,8 +29,8 @@ export function cacheFolder(root: string): string {
  * folder.
  */
 export function buildPackages(root: string): Promise<string> {
-  const names = listPackages(root);
-  const entries = { ...programs, ...Object.fromEntries(names.map((name) => [name, `${scope}${name}`])) };
+  const packages = listEntries(root).map((name) => [toFileName(name), `${scope}${name}`]);
+  const entries = { ...programs, ...Object.fromEntries(packages) };
   const cache = join(cacheFolder(root), "packages");
   return buildOnce(cache, JSON.stringify(entries), () => buildSources(root, entries, cache));
 }
@@ -37,11 +40,19 @@ export function buildPackages(root: string): Promise<string> {
  * import.
  */
 export function createPackageResolver(root: string): (source: string) => string | undefined {
-  const names = new Set(listPackages(root));
+  const names = new Set(listEntries(root));
   return (source) => {
     const name = source.startsWith(scope) ? source.slice(scope.length) : "";
-    return names.has(name) ? `${name}.mjs` : undefined;
+    return names.has(name) ? `${toFileName(name)}.mjs` : undefined;
   };
+}
+
+function listEntries(root: string): string[] {
+  return listPackages(root).flatMap((name) => [name, ...subpaths.filter((path) => path.startsWith(`${name}/`))]);
+}
+
+function toFileName(entry: string): string {
+  return entry.replaceAll("/", "-");
 }
 
 /**
