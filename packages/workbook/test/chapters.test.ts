@@ -6,6 +6,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
+import { hasGit } from "@workbook/test-kit";
 import { describe, expect, it } from "vitest";
 import { adaptPage } from "../src/handout/edition-pages.ts";
 import { parseSelection } from "../src/handout/selection.ts";
@@ -17,14 +18,14 @@ const chapters = ["docs/FIRST-CHAPTER.md", "docs/LAST-CHAPTER.md"] as const;
 const [firstChapter, lastChapter] = chapters;
 const read = (page: string) => readFileSync(join(root, page), "utf8");
 /** With every file in place, a link to an exercise that's left out stays a link, where a test can see it. */
-const paths = new Set(listSourceFiles(root, exerciseIds(root)).files);
+const paths = new Set(hasGit ? listSourceFiles(root, exerciseIds(root)).files : []);
 const adapt = (page: string, selection: string) =>
   adaptPage(page, read(page), { root, ids: parseSelection(root, [selection]), paths }).text;
 
 const listDesigns = (text: string) => [...text.matchAll(/^\| \[\*\*(.+?)\*\*/gm)].map(([, name]) => name);
 const listSystems = (text: string) => [...text.matchAll(/Which design fits the (.+)\?/g)].map(([, name]) => name);
 
-describe("an edition's chapters", () => {
+describe.runIf(hasGit)("an edition's chapters (needs Git)", () => {
   it.each([...readTracks(root).map(({ name }) => name), ...exerciseIds(root)])(
     "have only lessons of %s",
     (selection) => {
