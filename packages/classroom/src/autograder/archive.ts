@@ -51,6 +51,10 @@ const ownPackage = "packages/classroom";
 const runtimeLibraries = ["zod"];
 /** The platform starts `run-source.js`, the loader for TypeScript, which runs the autograder's `main.ts`. */
 const programs = ["packages/launcher/src/run-source.js", `${ownPackage}/src/autograder/run/main.ts`];
+/** The entries that a grade builds besides the packages' main ones, by workspace. `package-builds.ts` names them. */
+const furtherEntries: Readonly<Record<string, string>> = {
+  "packages/properties": "packages/properties/src/isolation/report.ts",
+};
 /** The container's Node.js: the long-term support release that `.ci/lib.sh` tests. It's maintained until April 2029. */
 const nodeMajor = "26";
 const taskFiles = [
@@ -121,6 +125,7 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
   const entries = [
     ...programs,
     ...exercises.flatMap((id) => listDependencyEntries(root, id)),
+    ...folders.flatMap((folder) => furtherEntries[folder] ?? []),
     ...paths.filter((path) => path.startsWith(`exercises/${task}/`)),
   ];
   const modules = [...readLoadedModules(root, entries)]
