@@ -6,7 +6,7 @@
  * - *resends*, which only send what the node has sent before, until it gives up, or
  * - *polls*, which ask the same question and get the same reply, until it gives up.
  */
-import { canonical, type Effect, type Input, isCrashPoint, type Plain } from "@workbook/harness";
+import { canonical, type Effect, type Input, isCrashPoint, type Plain, timerKey } from "@workbook/harness";
 import type { ClusterSystem } from "../cluster/cluster-system.ts";
 import { type Local, type MemoEntry, memoEntryOf } from "../cluster/interning.ts";
 
@@ -86,7 +86,7 @@ export class Lookahead {
   /** @param yields true to switch to a timer as soon as it no longer has to wait for a shorter one */
   private async resendUntilNews(local: Local, timer: number, { yields }: { yields: boolean }) {
     const path: Path = { steps: [], target: timer };
-    const visited = new Set([local]);
+    const visited = new Set([identifyWait(local)]);
     const sent = new Set(listEarlierSteps(local, this.system).flatMap(listMessages));
     const resends: Step[] = [];
     let isRepeating = false;
@@ -101,9 +101,9 @@ export class Lookahead {
       // The first message may be new, if it's then repeated.
       const isResend = onlySends(step) && !awaitsReplyForever(step) && (isKnown || resends.length === 0);
       if (!isResend || path.target === undefined) return isRepeating ? path.steps : undefined;
-      if (visited.has(step.after)) return undefined;
+      if (visited.has(identifyWait(step.after))) return undefined;
 
-      visited.add(step.after);
+      visited.add(identifyWait(step.after));
       if (messages.length === 0) continue;
       if (this.endlessRetries.has(describeKind(step)) && !yields) return undefined;
 
@@ -126,9 +126,9 @@ export class Lookahead {
     if (this.endlessRetries.has(describeKind(firstPoll))) return [];
 
     const firings: Step[] = [];
-    const visited = new Set<Local>();
-    for (let last = reply; !visited.has(last.after) && firings.length <= maxResends; ) {
-      visited.add(last.after);
+    const visited = new Set<string>();
+    for (let last = reply; !visited.has(identifyWait(last.after)) && firings.length <= maxResends; ) {
+      visited.add(identifyWait(last.after));
       const timer = chooseTarget(last, undefined, this.system) ?? last.after.timers[0];
       const ticks = timer === undefined ? undefined : await this.followTicks(last.after, timer);
       const poll = ticks?.at(-1);
@@ -187,6 +187,19 @@ export function listEarlierSteps(local: Local, system: ClusterSystem, count = In
   for (let { origin } = local; origin && steps.length < count; origin = origin.local.origin)
     steps.push(stepOf(origin.local, origin.input, system));
   return steps;
+}
+
+/**
+ * A key for the states of a node that only resends. Each call gets a new id, so a retry loop never returns to an
+ * earlier state. But a node can't see that id, so the key leaves it out if the node waits for only one thing.
+ */
+function identifyWait({ identity, memory, harness: { timers, calls }, reported }: Local): string {
+  const expiry = timers.length === 1 ? timers[0]?.input : undefined;
+  const timedCall = expiry?.kind === "expire" ? expiry.call : undefined;
+  const hasOtherCalls = calls.some(({ call }) => call !== timedCall);
+  if (!expiry || hasOtherCalls || reported.readsClock) return identity;
+
+  return timedCall ? memory.replace(`call ${timedCall}`, "call") : `${memory}|${timerKey(expiry)}`;
 }
 
 /** The timer to wait for after a step: the same if it still runs, or else one that the step has set or unblocked. */
