@@ -13,7 +13,6 @@ import {
 import { versionOf } from "@workbook/grading/course";
 import { runRequirements } from "@workbook/grading/run";
 import { toMutantTarget } from "@workbook/grading/self-test";
-import type { Trace } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
 
 /** A mutant of the reference solution. */
@@ -41,11 +40,19 @@ export async function findKnownBugs(root: string, task: string): Promise<KnownBu
   if (mutants.length === 0) return { requirements: [], bugs: [] };
 
   const hunts = failingRuns(root, task);
+  // esbuild has its own process, so it bundles the next mutants while this one compiles.
+  const compile = (name: string) => bundleSubmission({ root, exerciseId: task, target: { kind: "mutant", name } });
+  const bundles = await Promise.all(mutants.map(({ name }) => hunts.get(name)?.run && compile(name)));
+
   const replayed = new Map<string, KnownBug["failure"]>();
-  for (const { name } of mutants) {
+  for (const [index, { name }] of mutants.entries()) {
     const token = hunts.get(name)?.run;
-    const run = token === undefined ? undefined : await replayMutant(root, task, name, token);
-    if (run?.violation) replayed.set(name, { message: run.violation.sentence, run });
+    const bundle = bundles[index];
+    if (!token || !bundle) continue;
+
+    // If the code has changed since the run was stored, it may no longer behave that way.
+    const { trace, isSame } = await replayRun(bundle, decodeToken(token), nodeHostEnvironment());
+    if (isSame && trace.violation) replayed.set(name, { message: trace.violation.sentence, run: trace });
   }
 
   const mutantsToGrade = mutants.filter(({ name }) => !replayed.has(name)).map(toMutantTarget);
@@ -58,11 +65,4 @@ export async function findKnownBugs(root: string, task: string): Promise<KnownBu
     requirements: records.filter(({ target }) => target === describeTarget(starter)),
     bugs: mutants.map((mutant) => ({ ...mutant, failure: replayed.get(mutant.name) ?? findFailure(mutant.name) })),
   };
-}
-
-/** Returns `undefined` if the code has changed since the run was stored, so that it no longer behaves that way. */
-async function replayMutant(root: string, task: string, name: string, token: string): Promise<Trace | undefined> {
-  const bundle = await bundleSubmission({ root, exerciseId: task, target: { kind: "mutant", name } });
-  const { trace, isSame } = await replayRun(bundle, decodeToken(token), nodeHostEnvironment());
-  return isSame ? trace : undefined;
 }

@@ -10,7 +10,7 @@ import { findKnownBugs, type KnownBug } from "./known-bugs.ts";
 import { renderCodeSpans, renderInlineMarkdown } from "./markup.ts";
 import { type Html, html, renderDocument } from "./page.ts";
 import { readReference, renderDiff, renderListing, renderNotes, renderReference } from "./sources.ts";
-import { renderRun } from "./widgets.ts";
+import { renderScriptedRun } from "./widgets.ts";
 
 /** @throws Error when a mutant doesn't apply to the reference */
 export async function solutionsPage(root: string, task: string): Promise<string> {
@@ -53,7 +53,7 @@ function renderBug(task: string, bug: KnownBug, reference: Files, question: stri
 ${question && html`<p><strong>Ask:</strong> ${renderInlineMarkdown(question)}</p>`}
 ${renderDiff({ ...reference, ...texts }, reference, "reference")}
 <p class="muted">In a terminal: <code>npm run grade -- ${shortNameOf(task)} --mutant ${name}</code></p></div>
-${renderRun(failure?.run, verdict)}</section></details>`;
+${renderScriptedRun(failure?.run, verdict)}</section></details>`;
 }
 
 /** The pages of a class's tasks, by task. A task whose solutions this copy of the course lacks has none. */

@@ -56,6 +56,12 @@ export function renderRun(run: Trace | undefined, message: string): Html | undef
   return html`<div class="run"><img src="${source}" alt="A failing run: ${message}">${data}</div>`;
 }
 
+/** Renders a counterexample without its picture, which takes most of the time. Only the script can draw it. */
+export function renderScriptedRun(run: Trace | undefined, message: string): Html | undefined {
+  const needsDiagram = run && findFailedCall(run)?.hasRun !== false;
+  return needsDiagram ? html`<div class="run">${new Html(runData(run))}</div>` : renderRun(run, message);
+}
+
 /** Where an exercise asks for a function, a failure is one call. Its run only says which lines the call ran. */
 function renderCall(run: Trace, { expected, actual, figure, source, printed }: FunctionCall): Html {
   const parts = { Expected: expected, Actual: actual, Why: figure, Input: source, Printed: printed };
