@@ -27,10 +27,10 @@ test("each problem has a message for the instructor", () => {
     replaced-while-read: is no file any more
     grown-while-read: has grown while it was read
     damaged: is damaged or is not an archive; download it again
-    split-archive: is one part of a split archive; join the parts into one archive, and collect again
-    encrypted-archive: is encrypted; unpack it with its password into a folder, and collect again
-    unknown-compression: is compressed in a way that this command cannot read; unpack it, and collect again
-    unsupported-archive: is a RAR archive, which this command cannot read; unpack it into a folder named ann, put that in its place, and collect again
+    split-archive: is one part of a split archive; join the parts into one archive, and run the command again
+    encrypted-archive: is encrypted; unpack it with its password into a folder, and run the command again
+    unknown-compression: is compressed in a way that this command cannot read; unpack it, and run the command again
+    unsupported-archive: is a RAR archive, which this command cannot read; unpack it into a folder named ann, put that in its place, and run the command again
     unsupported-download: is a RAR archive, which this command cannot read; unpack it and pass the folder
     single-file: is a single file; put it in a folder and pass the folder
     not-a-download: is neither a folder nor an archive; download it again
@@ -41,25 +41,25 @@ test("each problem has a message for the instructor", () => {
     escaping-entry: invalid relative path: ../shop.ts
     unpacks-too-large: unpacks to more than the limit of 64 bytes
     too-many-files: has more than the limit of 64 files
-    nested-too-deeply: is past the limit of 64 levels of archives inside an archive; unpack the outer ones, and collect again
-    too-many-archives: comes after the limit of 64 archives in one submission; remove those that don't count, and collect again
+    nested-too-deeply: is past the limit of 64 levels of archives inside an archive; unpack the outer ones, and run the command again
+    too-many-archives: comes after the limit of 64 archives in one submission; remove those that don't count, and run the command again
     no-git: is a repository, but Git is not installed; install git
     no-commit: has no commit on its current branch; check out the branch to grade, or ask the student to commit and push
-    mixed-attempts: these files come from several attempts, and Canvas's numbers do not show which belong together: a.ts, b.ts; put those that count into a folder named ann, remove the others, and collect again
+    mixed-attempts: these files come from several attempts, and Canvas's numbers do not show which belong together: a.ts, b.ts; put those that count into a folder named ann, remove the others, and run the command again
     other: EIO
     no-source: holds essay.pdf, but no TypeScript source; ask the student for the files that end with .ts
-    only-archive-part: holds essay.pdf, but no TypeScript source; it is one part of a split archive; join the parts into one archive, and collect again
+    only-archive-part: holds essay.pdf, but no TypeScript source; it is one part of a split archive; join the parts into one archive, and run the command again
     only-partial-download: holds essay.pdf, but no TypeScript source; the download is not complete; download it again
-    only-email: holds essay.pdf, but no TypeScript source; save the email's attachments in a folder named after the student, and collect again
+    only-email: holds essay.pdf, but no TypeScript source; save the email's attachments in a folder named after the student, and run the command again
     only-text: holds essay.pdf, but no TypeScript source; the student entered text or a link on the platform instead of uploading a file; ask the student for the files that end with .ts
-    no-task-folder: holds essay.pdf, but no folder 00-warm-up; rename the submission's folder to 00-warm-up, and collect again
-    unclear-task: holds essay.pdf, but no folder 00-warm-up; if all of this download is for one task, name it with --task; if not, collect the download of each task by itself
+    no-task-folder: holds essay.pdf, but no folder 00-warm-up; rename the submission's folder to 00-warm-up, and run the command again
+    unclear-task: holds essay.pdf, but no folder 00-warm-up; if all of this download is for one task, name it with --task; if not, pass the download of each task by itself
     unclear-tests: holds tests, but no name shows which exercise they are for; name it with --task
     no-tests: holds no tests for 00-warm-up in a file such as mine.test.ts
     other-task: holds a submission for 04-saga, but none for 00-warm-up
     no-usable-source: /from/ann.zip holds no usable source file; the reason is listed next to each file
-    work-in-submodule: work is another repository; put a clone of it into the student's folder, and collect again
-    other-branch: the branch solution has other commits; if they count, check it out, and collect again
+    work-in-submodule: work is another repository; put a clone of it into the student's folder, and run the command again
+    other-branch: the branch solution has other commits; if they count, check it out, and run the command again
     unchanged-starter: these are the unchanged starter files; ask the student if they meant to submit something else
     kept: kept from an earlier collection
     newer-is-starter: /from/ann.zip holds only the unchanged starter
@@ -68,16 +68,16 @@ test("each problem has a message for the instructor", () => {
     other-version: a/ was taken, and not the other version in old/shop.ts
     merged: shop.ts was taken from /from/ann.zip
     working-tree: the last commit has none of these files; the working tree was used instead
-    uncommitted: the last commit was used, without uncommitted changes to a.ts and b.ts; if they count, remove .git from the folder, and collect again
-    newer-branch: the branch solution has newer work, from 2026-12-02, which was not graded; if it counts, check it out, and collect again
+    uncommitted: the last commit was used, without uncommitted changes to a.ts and b.ts; if they count, remove .git from the folder, and run the command again
+    newer-branch: the branch solution has newer work, from 2026-12-02, which was not graded; if it counts, check it out, and run the command again
     took-newest: 3 sources hold this task; the newest was taken
     took-last-by-name: 3 sources hold this task; of several equally recent ones, the last by name was taken
     took-complete: 3 sources hold this task; the newest that is complete was taken, and not /from/ann.zip
     took-earlier-commit: the last commit lacks the work, so the last one before the deadline was taken
-    took-highest-count: a.ts and b.ts were taken, because they have the highest count; if others count, remove these, and collect again
-    took-original: shop.ts was taken, and not a.ts and b.ts, which differs; if the other counts, remove shop.ts there, and collect again
+    took-highest-count: a.ts and b.ts were taken, because they have the highest count; if others count, remove these, and run the command again
+    took-original: shop.ts was taken, and not a.ts and b.ts, which differs; if the other counts, remove shop.ts there, and run the command again
     renamed: a.ts and b.ts was taken as shop.ts
-    conflicting-copies: a.ts and b.ts could each be shop.ts, and differ; none was taken for it; remove all but the one that counts, and collect again
+    conflicting-copies: a.ts and b.ts could each be shop.ts, and differ; none was taken for it; remove all but the one that counts, and run the command again
     empty-file: shop.ts is empty; ask the student to resubmit
     empty-files: a.ts and b.ts are empty; ask the student to resubmit
     many-left-out: 3 files were left out, of which 64 are listed
@@ -108,8 +108,8 @@ test("each problem has a message for the instructor", () => {
     number-differs: the name is that of ann, but Canvas numbers this person 509, and the student 501; if it is the student's, rename it to ann
     name-order: the name is that of ann, but its parts are in the wrong order; if it is the student's, rename it to ann
     shared-name: the name is that of ann, but another person has it, too; if it is the student's, rename it to ann
-    namesakes: /from/ann_1 and /from/ann_2 may belong to other people with this name, because the platform numbers them differently; put the files of this student into a folder named ann, remove the others, and collect again
-    left-roster: this id is no longer in the roster; add it back, or collect the download of this task again
+    namesakes: /from/ann_1 and /from/ann_2 may belong to other people with this name, because the platform numbers them differently; put the files of this student into a folder named ann, remove the others, and run the command again
+    left-roster: this id is no longer in the roster; add it back, or pass the download of this task again
     listed-as: the platform's list says Ann Lee, ann@example.org: it could be ann or bo; rename this to the student's id
     maybe-theirs: /from/ann.zip was not collected, but may be this student's: it could be ann or bo; rename this to the student's id"
   `);

@@ -16,7 +16,7 @@ type Student = { id: string; name: string };
 type Caused = { cause: Message };
 
 const join = (items: List) => items.join(" and ");
-const again = "and collect again";
+const again = "and run the command again";
 const askForSources = "ask the student for the files that end with .ts";
 const joinParts = `join the parts into one archive, ${again}`;
 const renameToId = "rename this to the student's id";
@@ -116,7 +116,7 @@ const taskMessages = {
   ],
   "unclear-task": ({ example, task }: { example: string; task: string }) => [
     `holds ${example}, but no folder ${task}`,
-    "if all of this download is for one task, name it with --task; if not, collect the download of each task by itself",
+    "if all of this download is for one task, name it with --task; if not, pass the download of each task by itself",
   ],
   "unclear-tests": () => ["holds tests, but no name shows which exercise they are for", "name it with --task"],
   "no-tests": ({ exercise }: { exercise: string }) => [`holds no tests for ${exercise} in a file such as mine.test.ts`],
@@ -276,7 +276,7 @@ const matchMessages = {
   ],
   "left-roster": () => [
     "this id is no longer in the roster",
-    "add it back, or collect the download of this task again",
+    "add it back, or pass the download of this task again",
   ],
   "listed-as": ({ person, cause: [fact, advice] }: Caused & { person: List }) => [
     `the platform's list says ${person.join(", ")}: ${fact}`,

@@ -24,7 +24,7 @@ function isProblem(value: unknown): value is Problem {
   return Object.hasOwn(messages, code) && (cause === undefined || isProblem(cause));
 }
 
-export const problemSchema = z.custom<Problem>(isProblem, "is not a problem that this version knows; collect again");
+export const problemSchema = z.custom<Problem>(isProblem, "is not a problem that this version knows; run class again");
 
 /** Carries a problem out of the code that reads a source. */
 export class ProblemError extends Error {
