@@ -274,10 +274,7 @@ const matchMessages = {
     `${join(paths)} may belong to other people with this name, because the platform numbers them differently`,
     `put the files of this student into a folder named ${student}, remove the others, ${again}`,
   ],
-  "left-roster": () => [
-    "this id is no longer in the roster",
-    "add it back, or pass the download of this task again",
-  ],
+  "left-roster": () => ["this id is no longer in the roster", "add it back, or pass the download of this task again"],
   "listed-as": ({ person, cause: [fact, advice] }: Caused & { person: List }) => [
     `the platform's list says ${person.join(", ")}: ${fact}`,
     advice,

@@ -37,8 +37,18 @@ export function addGradingOptions(command: Command): Command {
       ).choices(["A", "B", "C", "D"]),
     )
     .option("--i-trust-this-code", "allow level D, which has no protection but Node's permission model")
-    .option("--patience <SECONDS>", "how long a submission may take to respond to one event, not counting waits for a CPU", atLeast(1), 5)
-    .option("--limit <MINUTES>", "how long one submission may take for one task, not counting waits for a CPU", atLeast(1), 15);
+    .option(
+      "--patience <SECONDS>",
+      "how long a submission may take to respond to one event, not counting waits for a CPU",
+      atLeast(1),
+      5,
+    )
+    .option(
+      "--limit <MINUTES>",
+      "how long one submission may take for one task, not counting waits for a CPU",
+      atLeast(1),
+      15,
+    );
 }
 
 /**
