@@ -2,11 +2,12 @@
  * A class's report, as an instructor and a student have it: from files, on a wide screen and on a narrow one, by day
  * and by night.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { classFolder, Results, writeReport } from "@workbook/classroom";
+import { loadSolutionsPage } from "@workbook/classroom/internal";
 import { gradedClass, keyFor } from "@workbook/classroom/internal/test/graded-class";
 import { explore } from "@workbook/explorer";
 import { findRoot } from "@workbook/grading";
@@ -71,7 +72,21 @@ describe("a class's report", () => {
     await page.close();
   });
 
-  it("shows this run as a picture where no script runs", async () => {
+  it("draws the run of a known bug when it's opened, and prints it", async () => {
+    const file = join(report, "known-bugs.html");
+    writeFileSync(file, await loadSolutionsPage(findRoot(import.meta.dirname), "00-warm-up"));
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(file).href);
+    await page.locator(".misconception > summary").first().click();
+    const run = page.getByRole("listbox", { name: "The run" }).first();
+    await run.waitFor();
+
+    await page.emulateMedia({ media: "print" });
+    expect(await run.isVisible()).toBe(true);
+    await page.close();
+  });
+
+  it("shows a student's run as a picture where no script runs", async () => {
     const page = await browser.newPage({ javaScriptEnabled: false });
     await page.goto(pathToFileURL(join(report, "students/ann.html")).href);
     const picture = page.getByRole("img", { name: /A failing run/ }).first();
