@@ -37,7 +37,7 @@ test("without a folder, the page has the reference, its notes, each alternative 
   expect(page).toContain('<span class="keyword">class</span>');
   const count = (text: string) => page.split(text).length - 1;
   expect(count("--mutant ")).toBe(readMutants(root, task).length);
-  expect(count('<img src="data:image/svg+xml')).toBe(readMutants(root, task).length);
+  expect(count('<div class="run"><template>')).toBe(readMutants(root, task).length);
   expect(count("<details><summary>")).toBe(readVariants(root, task).length);
   expect(page).toMatch(/<section id="hasty"><h3>hasty: [^<]+<span class="muted">\(\d+ points, hidden\)/);
 });

@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseIds, findRoot, readExercise } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
+import { readLesson } from "@workbook/grading/course";
 import { describe, expect, it } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
 import { checkSlipSample, slipsInGate } from "../checkpoints/slips/self-test.ts";
@@ -16,6 +17,7 @@ import { runTurbo } from "../tasks/turbo.ts";
 import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
 import { listGuessedDetails } from "./guessed-details.ts";
+import { listMisfitHints, listUnguardedHints } from "./hint-misfits.ts";
 import { prove, proveAll, proveRest, proveVariants } from "./self-test.ts";
 import { checkSmallBudget } from "./small-budget.ts";
 import { drawScreens, largeWindow, smallWindow, surveyScreens } from "./watch-screens.ts";
@@ -81,6 +83,14 @@ for (const id of exercises ?? exerciseIds(root))
     it("the mutants' reports can be drawn", inGate, async (test) => {
       await drawReports(id);
       expectAllOk(test, []);
+    });
+    it("a hint that takes a fault for granted lists the events that a run must have", inGate, () => {
+      expect(listUnguardedHints(readLesson(root, id))).toEqual([]);
+    });
+    it("no mutant's run cites a hint about a fault or a node that it lacks", inGate, async () => {
+      const failures = (await prove(root, id)).records.filter(({ target, run }) => target.startsWith("mutant:") && run);
+      expect(failures.length).toBeGreaterThan(0);
+      expect(listMisfitHints(readLesson(root, id), failures)).toEqual([]);
     });
     it("a tenth of the budget", inRelease, async (test) => expectAllOk(test, (await gradeOnSmallBudget(id)).results));
   });
