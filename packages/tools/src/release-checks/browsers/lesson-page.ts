@@ -19,11 +19,12 @@ export class LessonPage {
 
   /** Opens files as a learner does, grades them, and returns the records by id. */
   async grade(files: Readonly<Record<string, string>>): Promise<RequirementRecord[]> {
-    const key = `workbook:/:${this.exercise}:grade`;
-    await this.tab.evaluate((name) => localStorage.removeItem(name), key);
     await this.tab.evaluate(chooseFiles, files);
     await this.waitFor("the files to open", () => this.tab.evaluate(hasOpenedFiles, null));
 
+    // Opening files stores the last grade again, so it can be removed only now.
+    const key = `workbook:/:${this.exercise}:grade`;
+    await this.tab.evaluate((name) => localStorage.removeItem(name), key);
     await this.click(".split button.grade", "Grade");
     const stored = await this.waitFor("the grade", async () => {
       const { grade, hasFailed } = await this.tab.evaluate(readGrade, key);
