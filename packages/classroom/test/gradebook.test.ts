@@ -137,7 +137,9 @@ test("a result is written atomically", () => {
 test("only one grader can lock a class, and a killed grader's lock is ignored", () => {
   const dir = createTempFolder("class-");
   const unlock = lockClass(dir);
-  expect(() => lockClass(dir)).toThrow(`process ${process.pid} is using ${dir}`);
+  // Only Linux tells when a process started, which proves that it's the holder.
+  const verb = process.platform === "linux" ? "is" : "may be";
+  expect(() => lockClass(dir)).toThrow(`process ${process.pid} ${verb} using ${dir}`);
   unlock();
   writeFileSync(join(dir, "grading.lock"), "999999999");
   lockClass(dir)();

@@ -133,7 +133,8 @@ it.each([
   const unlock = lockClass(folder.dir);
   const { code, err } = await inThisProcess(command, folder.dir, ...words);
   unlock();
-  expect([code, err]).toEqual([1, expect.stringContaining(`process ${process.pid} is using ${folder.dir}`)]);
+  const verb = process.platform === "linux" ? "is" : "may be";
+  expect([code, err]).toEqual([1, expect.stringContaining(`process ${process.pid} ${verb} using ${folder.dir}`)]);
   expect([readFileSync(folder.collected, "utf8"), existsSync(folder.overrides)]).toEqual([before, false]);
   expect((await inThisProcess("forget", folder.dir, "ann")).code).toBe(0);
 });
