@@ -30,3 +30,14 @@ it("names what a hidden requirement of the course imports, unless that comes fro
     ":\n  exercises/50-own/grading/hidden.test.ts: Sandbox from harness\nCorrect",
   );
 });
+
+it("skips a package that an edition has only as a black box", () => {
+  const root = createTempFolder("api-coverage-");
+  for (const folder of ["docs", "exercises", "packages/protocols/src"])
+    mkdirSync(join(root, folder), { recursive: true });
+  writeFileSync(join(root, "docs/GUIDE.md"), 'import { twoPhaseCommit } from "@workbook/protocols";\n');
+  expect(() => checkCoverage(root, [])).toThrow("twoPhaseCommit from protocols");
+
+  writeFileSync(join(root, "packages/protocols/src/index.d.ts"), "");
+  expect(() => checkCoverage(root, [])).not.toThrow();
+});

@@ -8,6 +8,9 @@ import { type Entry, listImports } from "./entries.ts";
 /** @throws Error that lists the names without an entry */
 export function checkCoverage(root: string, entries: readonly Entry[]): void {
   const known = new Set(entries.map(({ module, name }) => `${module} ${name}`));
+  // A learner's edition has `protocols` only as a black box, which gets no page.
+  const isBlackBox = (module: string) => existsSync(join(root, "packages", module, "src", "index.d.ts"));
+  const isDocumented = (module: string) => !module.includes("/") && !isBlackBox(module);
   const findGaps = (folder: string, extension: string, exercise?: string) =>
     (existsSync(join(root, folder)) ? listNames(join(root, folder)) : [])
       .filter((file) => file.endsWith(extension))
@@ -15,7 +18,7 @@ export function checkCoverage(root: string, entries: readonly Entry[]): void {
         listImports(readFileSync(join(root, folder, file), "utf8")).flatMap(({ module, name }) => {
           const owner = module.startsWith("#given/") ? exercise : module;
           // An entry such as `properties/internal/anomalies`, or another exercise's file, has no page.
-          const hasPage = module.startsWith("#given/") ? exercise !== undefined : !module.includes("/");
+          const hasPage = module.startsWith("#given/") ? exercise !== undefined : isDocumented(module);
           return hasPage && !known.has(`${owner} ${name}`) ? `  ${folder}/${file}: ${name} from ${module}` : [];
         }),
       );
