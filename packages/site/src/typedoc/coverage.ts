@@ -9,8 +9,8 @@ import { type Entry, listImports } from "./entries.ts";
 export function checkCoverage(root: string, entries: readonly Entry[]): void {
   const known = new Set(entries.map(({ module, name }) => `${module} ${name}`));
   // A learner's edition has `protocols` only as a black box, which gets no page.
-  const isBlackBox = (module: string) => existsSync(join(root, "packages", module, "src", "index.d.ts"));
-  const isDocumented = (module: string) => !module.includes("/") && !isBlackBox(module);
+  const blackBox = existsSync(join(root, "packages/protocols/src/index.d.ts")) ? "protocols" : undefined;
+  const isDocumented = (module: string) => !module.includes("/") && module !== blackBox;
   const findGaps = (folder: string, extension: string, exercise?: string) =>
     (existsSync(join(root, folder)) ? listNames(join(root, folder)) : [])
       .filter((file) => file.endsWith(extension))
