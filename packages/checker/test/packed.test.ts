@@ -47,7 +47,9 @@ beforeAll(() => {
   succeed("npm", ["pack", "-w", "@workbook/checker", "--pack-destination", project], root);
   const { dependencies, devDependencies } = JSON.parse(readManifest("."));
   const nodeTypes = `@types/node@${dependencies["@types/node"]}`;
-  const tools = [`vitest@${dependencies.vitest}`, `typescript@${devDependencies.typescript}`, jest, pino, ...linters];
+  // Without the last two, npm 10 crashes on Vitest's optional peers.
+  const vitest = ["vitest", "vite", "@vitest/mocker"].map((name) => `${name}@${dependencies[name]}`);
+  const tools = [...vitest, `typescript@${devDependencies.typescript}`, jest, pino, ...linters];
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
   succeed("npm", ["install", "--save-dev", "--prefer-offline", "--no-audit", tarball, nodeTypes, ...tools]);
   cpSync(join(project, "node_modules/@workbook/checker/examples"), join(project, "examples"), { recursive: true });
