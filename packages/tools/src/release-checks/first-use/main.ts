@@ -123,7 +123,10 @@ function writeDistribution(folder: string): void {
 
 /** Removes what npx has cached for a folder, which it would keep forever. */
 function clearNpxCache(folder: string): void {
-  const npxCache = join(execFileSync("npm", ["config", "get", "cache"], { encoding: "utf8" }).trim(), "_npx");
+  // `npm config` refuses to run in a workspace.
+  const npmCache = execFileSync("npm", ["config", "get", "cache"], { cwd: root, encoding: "utf8" }).trim();
+  const npxCache = join(npmCache, "_npx");
+
   for (const name of existsSync(npxCache) ? readdirSync(npxCache) : []) {
     const manifest = join(npxCache, name, "package.json");
     if (existsSync(manifest) && readFileSync(manifest, "utf8").includes(basename(folder)))
