@@ -17,8 +17,14 @@ interface Seat {
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
-/** @param firstStatus changes the status of the first exercise, which is selected */
-async function sitDown(firstStatus: Partial<ExerciseStatus> = {}): Promise<Seat> {
+/**
+ * @param firstStatus changes the status of the first exercise, which is selected
+ * @param laterStatus replaces those changes as soon as the screen has been drawn
+ */
+async function sitDown(
+  firstStatus: Partial<ExerciseStatus> = {},
+  laterStatus?: Partial<ExerciseStatus>,
+): Promise<Seat> {
   const input = new PassThrough() as unknown as NodeJS.ReadStream;
   let shown = "";
   const output = new Writable({
@@ -29,10 +35,17 @@ async function sitDown(firstStatus: Partial<ExerciseStatus> = {}): Promise<Seat>
   });
   const servers = new Servers();
   const untouched = readCourseStatus(root, { schema: "workbook.progress/1", exercises: {} });
-  const first = { ...untouched.exercises[0]!, ...firstStatus };
-  const course = { ...untouched, exercises: untouched.exercises.with(0, first), next: first };
-  const choice = mainScreen({ course, servers }, { input, output: output as NodeJS.WriteStream });
-  await waitUntil("the dashboard's list of keys", () => shown.includes("quit"), { readOutput: () => shown });
+  const createCourse = (status: Partial<ExerciseStatus>) => {
+    const first = { ...untouched.exercises[0]!, ...status };
+    return { ...untouched, exercises: untouched.exercises.with(0, first), next: first };
+  };
+
+  const course = createCourse(firstStatus);
+  const isDrawn = () => shown.includes("quit");
+  const readCourse = () => (laterStatus && isDrawn() ? createCourse(laterStatus) : course);
+
+  const choice = mainScreen({ readCourse, servers }, { input, output: output as NodeJS.WriteStream });
+  await waitUntil("the dashboard's list of keys", isDrawn, { readOutput: () => shown });
   return {
     choice,
     servers,
@@ -63,6 +76,12 @@ describe("the dashboard's main screen", () => {
   ] as const)("with the status %j, begins with: %s", async (status, advice) => {
     const { press, screen } = await sitDown(status);
     expect(screen().slice(0, advice.length)).toBe(advice);
+    await press("q");
+  });
+
+  it("notices a save that comes while it's first being drawn", async () => {
+    const { press, screen } = await sitDown({ state: "solved" }, { state: "solved", changed: true });
+    expect(screen()).toContain("Press g to grade exercise 00 again.");
     await press("q");
   });
 

@@ -49,7 +49,7 @@ export async function runDashboard(servers: Servers, signal: AbortSignal): Promi
   let grouping: Grouping | undefined;
   try {
     for (;;) {
-      const options = { course: readCourseStatus(root), selected, grouping, servers };
+      const options = { readCourse: () => readCourseStatus(root), selected, grouping, servers };
       const choice = await mainScreen(options, { signal, clearPromptOnDone: true });
       const { action, exercise } = choice;
       if (action === "quit") return;
@@ -149,7 +149,7 @@ export interface DashboardChoice {
 }
 
 interface MainScreenOptions {
-  readonly course: CourseStatus;
+  readonly readCourse: () => CourseStatus;
   /** The id of the initially selected exercise; defaults to the next one to do. */
   readonly selected?: string | undefined;
   /** The initial view; defaults to the tracks. */
@@ -192,7 +192,7 @@ const confirmations: Partial<Record<Action, (exercise: ExerciseStatus) => string
 /** The main screen. Resolves when the learner chooses an action. */
 export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((options, done) => {
   const { servers } = options;
-  const course = useLiveStatus(options.course);
+  const course = useLiveStatus(options.readCourse);
   const first = course.exercises.find(({ id }) => id === options.selected) ?? course.next ?? course.exercises[0]!;
   const [selection, setSelection] = useState<Pick<CourseLine, "id" | "group">>({ id: first.id });
   const [grouping, setGrouping] = useState<Grouping>(options.grouping ?? "tracks");
@@ -243,18 +243,22 @@ function findSelected(lines: readonly CourseLine[]): number {
 }
 
 /** Tracks the course's status, which changes with a save, and with a grade on the site or in another terminal. */
-function useLiveStatus(initialStatus: CourseStatus): CourseStatus {
-  const [status, setStatus] = useState(initialStatus);
+function useLiveStatus(readCourse: () => CourseStatus): CourseStatus {
+  const [status, setStatus] = useState(readCourse);
   useEffect(() => {
-    const folders = initialStatus.exercises.map(({ id }) => workFolder(root, id));
+    const folders = status.exercises.map(({ id }) => workFolder(root, id));
     const refresh = () => {
       try {
-        setStatus(readCourseStatus(root));
+        setStatus(readCourse());
       } catch {
         // An update or a checkout is halfway through. The next change brings another try.
       }
     };
-    return watchSources([progressPath(root), ...folders], refresh, 1000).close;
+
+    const watcher = watchSources([progressPath(root), ...folders], refresh, 1000);
+    // The watcher reports only what changes from now on, and a save may have come since the status was read.
+    refresh();
+    return watcher.close;
   }, []);
   return status;
 }
