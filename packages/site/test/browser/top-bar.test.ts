@@ -3,6 +3,7 @@ import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
+import { shortWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
 import { visitSite } from "./whole-site.ts";
 
@@ -25,10 +26,14 @@ describe("the top bar", () => {
     await page.goto(site.at("/course.html"), { waitUntil: "networkidle" });
     const bar = page.locator(".VPNav");
     for (const [menu, name, url] of entries) {
+      const previousTitle = await page.title();
       if (width === 390) await bar.getByRole("button", { name: "mobile navigation" }).click();
       await bar.getByRole("button", { name: menu })[width === 390 ? "click" : "hover"]();
       await bar.getByRole("link", { name, exact: true }).click();
+
       await page.waitForURL(site.at(url));
+      // The URL changes first. When the page arrives, it closes a phone's menu, even one that was opened since.
+      await expect.poll(() => page.title(), shortWait).not.toBe(previousTitle);
       await page.locator(".VPNavScreen").waitFor({ state: "detached" });
     }
     expect(complaints).toEqual([]);
