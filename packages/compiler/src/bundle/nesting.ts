@@ -5,6 +5,8 @@ import { type BundleMap, formatLocation, locateNode } from "./source-map.ts";
 
 /** In levels of the syntax tree. Each `else if`, and each operator of a long sum, is one. */
 const maxDepth = 1000;
+/** A bracket takes more of the parser's stack. This many always fit; how many more do depends on V8's optimizer. */
+const maxBrackets = 400;
 
 /** @throws Refusal for code that is nested too deeply */
 export function parseBundle(code: string, map: BundleMap): Program {
@@ -34,7 +36,7 @@ function refuseNesting(node: Node, map: BundleMap): Refusal {
   const location = formatLocation(locateNode(map, node)) || "the code";
   return new Refusal(
     "too-large",
-    `${location} is nested more than ${maxDepth} levels deep, which is the limit; split it into several statements`,
+    `${location} is nested more than ${maxDepth} levels or ${maxBrackets} brackets deep, which is the limit; split it into several statements`,
   );
 }
 
