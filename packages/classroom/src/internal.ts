@@ -26,6 +26,7 @@ export * from "./index.ts";
 export { finishRecovery, logNewDownloads, recoverFromMerge } from "./merges/merge-recovery.ts";
 export { planRedo } from "./merges/redo-decisions.ts";
 export { resolveResultConflicts } from "./merges/result-conflicts.ts";
+export { listPersonalPages } from "./publish/feedback-archives.ts";
 export {
   completeRecords,
   type Preview,

@@ -4,7 +4,7 @@ import { abbreviateTask } from "../../downloads/store-download.ts";
 import type { Grade } from "../../grade/gradebook.ts";
 import { listScoredAttempts } from "../../standings/attempts.ts";
 import { getStanding, type Standing } from "../../standings/graded-class.ts";
-import { type Html, html, renderPage } from "../page.ts";
+import { type Html, html, type Report, renderPage } from "../page.ts";
 import { renderPanels, renderTabBar } from "../widgets.ts";
 import { listComments } from "./failures.ts";
 import { renderCountedWork, renderOtherAttempt } from "./panes.ts";
@@ -30,6 +30,23 @@ ${tabs.length > 1 && renderTabBar("Tasks", tabs, "pills")}${view.inClass && rend
   return renderPage(`${name}: ${data.settings.name}`, body);
 }
 
+/**
+ * Renders the page that a whole group reads: what its upload has earned, with no member's name, comment or deadline.
+ * @param shared the group's standing, from `findGroups`
+ */
+export function groupPage(shared: Standing, report: Report): string {
+  const { settings } = report.data;
+  const view = { report, reader: "student" } as const;
+  const tasks = { [shared.task]: { ...settings.tasks[shared.task]!, extensions: {} } };
+  const notice = "This page is for the whole group. Your own grade is in the course's gradebook.";
+
+  const panel = html`${renderScore(shared, { ...settings, tasks })}${renderNotices(shared, view, notice)}
+${renderCountedWork(shared, view)}`;
+  const body = html`<header class="bar"><span class="muted">${settings.name} /</span><h1>Your group</h1></header>
+<main class="submission">${renderPanels([{ id: shared.task, label: "", body: panel, classes: "task" }])}</main>`;
+  return renderPage(`Your group: ${settings.name}`, body);
+}
+
 /** The last task that needs a decision, or else the last one with a failure, or else the last one with a grade. */
 function findOpeningTask(standings: readonly Standing[], { inClass }: View): Standing | undefined {
   return (
@@ -45,19 +62,19 @@ ${next && html`<a rel="next" href="${next.id}.html">${next.name} → <kbd>N</kbd
 }
 
 function renderTask(standing: Standing, view: View): Html {
-  const { grade } = standing;
+  const { student, task, grade } = standing;
+  const { settings, noteFor } = view.report.data;
   const attempts = grade?.attempt && renderAttempts(grade, standing, view);
-  return html`${renderScore(standing, view.report.data.settings)}${renderNotices(standing, view)}
+  return html`${renderScore(standing, settings)}${renderNotices(standing, view, noteFor(student, task)?.comment)}
 ${attempts || renderCountedWork(standing, view)}`;
 }
 
 /** Why the student is listed, and the instructor's comments. Of a concealed failure, students see just the comment. */
-function renderNotices({ student, task, records }: Standing, view: View): Html | false {
+function renderNotices({ task, records }: Standing, view: View, comment: string | undefined): Html | false {
   const issues = view.inClass?.issues.filter((issue) => issue.task === task) ?? [];
   const readable = listReadable(task, records, view);
   const besideFailures = listComments(readable, view);
   const onConcealed = listComments(records, view).filter((text) => !besideFailures.includes(text));
-  const comment = view.report.data.noteFor(student, task)?.comment;
 
   const notices = [
     ...(issues.length > 0 ? [renderDecision(issues)] : []),

@@ -18,7 +18,7 @@ import type { KeepOptions } from "./changed-grader.ts";
 import { acceptGrades, commentOnCluster, recordStudentChanges, type StudentOptions } from "./decisions.ts";
 import { addFormatOptions, type FormatOptions, toFormats, writeFormats } from "./formats.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grading.ts";
-import { createPrinter, displayPath, formatLines, type Print, withName } from "./messages.ts";
+import { createPrinter, displayPath, formatLines, type Print, personalPagesText, withName } from "./messages.ts";
 import { requireOneScope } from "./option-scopes.ts";
 import { confirmLatePolicy, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
 import { differencesText, previewText } from "./summary.ts";
@@ -73,7 +73,9 @@ export function classCommand(): Command {
 }
 
 async function run(dir: string, paths: readonly string[], options: Options, command: Command): Promise<void> {
-  const { classFolder, expandDownloads, watchPublishedWork } = await import("@workbook/classroom/internal");
+  const { classFolder, expandDownloads, listPersonalPages, watchPublishedWork } = await import(
+    "@workbook/classroom/internal"
+  );
   const folder = classFolder(resolve(dir));
   await requireClass(folder, dir);
   requireOneScope(command);
@@ -106,10 +108,12 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
   });
 
   if (publication && formats.length > 0) await writeFormats(folder, formats, options);
+  const personal = publication ? listPersonalPages(publication.data) : [];
+  if (!options.json) process.stdout.write(personalPagesText(personal));
 
   const wasInterrupted = !publication && existsSync(folder.collected);
   if (options.json && !options.dryRun && !wasInterrupted)
-    printJson("class-update", { ...imported, ...toJsonReport(publication) });
+    printJson("class-update", { ...imported, ...toJsonReport(publication), personal });
 }
 
 async function printPreview(folder: ClassFolder, change: Change | undefined, options: Options): Promise<void> {

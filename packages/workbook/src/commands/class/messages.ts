@@ -49,6 +49,18 @@ export async function reasonsText(items: readonly Look[], { students }: ClassDat
   return lines.join("\n");
 }
 
+/** Says where to find what a group's feedback leaves out. */
+export function personalPagesText(pages: readonly Record<"student" | "name" | "task" | "file", string>[]): string {
+  if (pages.length === 0) return "";
+
+  const advice =
+    "A whole group reads its feedback, so that leaves out a member's own comment, manual grade, extension and emailed work. Send these students their own pages:";
+  const lines = pages.map(
+    ({ student, name, task, file }) => `  ${withName(student, name)}  ${task}: ${displayPath(file)}`,
+  );
+  return `\n${indented(advice, 0)}\n${formatLines(...lines)}`;
+}
+
 export type Print = (text: string) => void;
 
 /** Messages go to stderr when stdout carries JSON. */
