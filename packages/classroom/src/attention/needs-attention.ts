@@ -11,6 +11,7 @@ import { differsIn } from "@workbook/grading/edition";
 import {
   type Attempt,
   classFolder,
+  filesOf,
   findUpload,
   grouped,
   isExtension,
@@ -22,6 +23,7 @@ import {
   problemsOf,
   reasonOf,
   settingsFor,
+  unique,
   zoneOf,
 } from "@workbook/intake/internal";
 import { quotePath } from "@workbook/launcher/internal/paths";
@@ -39,11 +41,12 @@ import { listConcurrentDecisions } from "../records/decisions.ts";
 import { listLostWork } from "../records/download-log.ts";
 import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "../records/notes.ts";
 import { type PublishedGrade, readPublished } from "../records/published.ts";
-import { countedAttempt, readCountedFiles } from "../standings/attempts.ts";
+import { countedAttempt } from "../standings/attempts.ts";
 import { excusedMark } from "../standings/excused.ts";
 import { type ClassData, listGradeStandings } from "../standings/graded-class.ts";
 import { type Fall, findFall, findPendingFall, isKept, type PendingFall } from "../standings/grader-changes.ts";
 import { recoverGrades } from "../standings/migrations/unrecorded-grades.ts";
+import { readTexts } from "../storage/read-texts.ts";
 import { hasBecomeStricter } from "./migrations/unrecorded-editions.ts";
 import { listOrphanedDecisions, listUnappliedExtensions } from "./unapplied-decisions.ts";
 
@@ -73,7 +76,6 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
   const columns = filled.flatMap(({ columns, absent }) => columns.map((one) => ({ ...one, absent })));
   const cellsOf = indexCells(filled);
   const recordOf = createLookup(readPublished(classFolder(data.dir)).grades ?? recoverGrades(data.gradebook, data));
-  const checkCopies = createCopyCheck(data);
 
   const studentIssues = standings.flatMap((one) => {
     const { student, task, grade } = one;
@@ -89,7 +91,6 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
     if (!grade.override) reasons.push(...checkDueDate(one, data));
     if (!grade.override)
       reasons.push(...checkWork(one), ...checkMissing(one, data), ...checkTime(one, data), ...checkAttempts(one, data));
-    if (!grade.override && grade.status === "graded") reasons.push(...checkCopies(one));
 
     const allReasons = [...(grade.override ? [] : checkRefusal(one)), ...reasons].map(stripDownloadPaths);
     return allReasons.map((reason) => ({ student, task, reason }));
@@ -101,24 +102,34 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
       checkExcuse(grade, data, cellsOf(grade.student, grade.task), recordOf(grade.student, grade.task)),
     ),
     ...studentIssues,
+    ...checkCopies(data),
   ].filter(({ student, task, reason }) => !isAccepted(data.noteFor(student, task), reason));
   const classPath = formatClassPath(data);
   return [...open, ...listUnmatched(data)].map((issue) => ({ ...issue, ...describeReason(issue.reason, classPath) }));
 }
 
-/** Copies of a public solution are often identical too, which adds nothing. */
-function createCopyCheck(data: ClassData): (standing: GradeStanding) => Reason[] {
+/** Checks every attempt, whatever its grade, so that only accepting a suspicion takes it off the list. */
+function checkCopies(data: ClassData): { student: string; task: string; reason: Reason }[] {
+  const folder = classFolder(data.dir);
   const detectorFor = memoize((task: string) => createCopyDetector(root, task));
   const identicalIn = memoize((task: string) => listIdenticalWork(root, data, task));
 
-  return (standing) => {
-    const { student, task, grade, submission } = standing;
-    const original = detectorFor(task)(readCountedFiles(standing, data));
-    if (original) return [{ code: "copy", ...original, hash: countedAttempt(submission!, grade).hash }];
+  return data.gradebook.grades.flatMap((grade) => {
+    const { student, task } = grade;
+    const submission = data.submissionOf(student, task);
+    if (submission?.status !== "collected") return [];
 
-    const work = identicalIn(task).find(({ students, isShort }) => !isShort && students.includes(student));
-    return work ? [{ code: "identical", hash: work.hash, others: work.students.length - 1 }] : [];
-  };
+    return unique(listAttempts(submission).map(({ hash }) => hash)).flatMap((hash) => {
+      const original = detectorFor(task)(readTexts(filesOf(folder, submission, hash)));
+      const work = identicalIn(task).find((one) => one.hash === hash && one.students.includes(student));
+      const attempt = { hash, ...(hash !== countedAttempt(submission, grade).hash && { isUncounted: true }) };
+
+      // Copies of a public solution are often identical too, which adds nothing.
+      if (original) return { student, task, reason: { code: "copy", ...original, ...attempt } as Reason };
+      if (!work || work.isShort) return [];
+      return { student, task, reason: { code: "identical", others: work.students.length - 1, ...attempt } };
+    });
+  });
 }
 
 function checkMerges(data: ClassData): { student: string; task: string; reason: Reason }[] {

@@ -1,12 +1,14 @@
-/** Finds the students who handed in exactly the same files, each by themselves. */
+/** Finds the students who handed in exactly the same files, each by themselves, in any attempt. */
 import { isSameCode } from "@workbook/grading/internal/work-state";
 import {
   type CollectedSubmission,
   classFolder,
+  filesOf,
   grouped,
   knownStudents,
   starterFolder,
 } from "@workbook/intake/internal";
+import { listAttempts } from "../grade/make-gradebook.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { readTexts } from "../storage/read-texts.ts";
 import { isDistinctive } from "./copies.ts";
@@ -24,11 +26,12 @@ export function listIdenticalWork(root: string, data: ClassData, task: string): 
   const collected = data.collection.submissions.filter((one) => one.task === task && one.status === "collected");
   const groupsOf = new Map(knownStudents(classFolder(data.dir).roster).map(({ id, groups = [] }) => [id, groups]));
 
-  return [...grouped(collected, ({ hash }) => hash)].flatMap(([hash, submissions]) => {
+  return [...grouped(collected.flatMap(listAttempts), ({ hash }) => hash)].flatMap(([hash, attempts]) => {
+    const submissions = [...new Map(attempts.map((attempt) => [attempt.student, attempt])).values()];
     if (isFromOneTeam(submissions, groupsOf)) return [];
 
     const students = submissions.map(({ student }) => student);
-    const files = readTexts(classFolder(data.dir).submission(students[0]!, task));
+    const files = readTexts(filesOf(classFolder(data.dir), data.submissionOf(students[0]!, task)!, hash));
     const isStarter = Object.entries(files).every(([path, text]) => isSameCode(text, starter[path]));
     return isStarter ? [] : { task, hash, students, isShort: !isDistinctive(files, starter) };
   });

@@ -205,9 +205,13 @@ function noteChanges(
       explanation?.code === "changed" ? explanation : (findLoss(from, grade, current) ?? explanation);
     if (!changeReason) return [];
 
-    // Once a grade has changed, what the instructor accepted about it no longer applies.
+    // Once a grade has changed, what the instructor accepted about it no longer applies. A suspicion of
+    // copying is about the work, and not about its grade.
     const change = describeReason(changeReason).why;
-    return { student, task, change, changeReason, accepted: undefined, acceptedReasons: undefined };
+    const accepted = current.noteFor(student, task)?.acceptedReasons ?? [];
+    const suspicions = accepted.filter(({ code }) => code === "copy" || code === "identical");
+    const acceptedReasons = suspicions.length > 0 ? suspicions : undefined;
+    return { student, task, change, changeReason, accepted: undefined, acceptedReasons };
   });
 }
 

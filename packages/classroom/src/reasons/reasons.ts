@@ -44,6 +44,9 @@ type LowerBound = { days: number; absent?: { on: string; days: number } };
 /** An entry of the log of decisions. */
 type Decided = { at: string; by: string; kind: string; value: string };
 
+/** The attempt that looks copied. */
+type Suspect = { hash: string; isUncounted?: boolean };
+
 /** The public solution that a submission matches. */
 export interface Original {
   /** The variant's name. Absent for the reference. */
@@ -155,8 +158,8 @@ const texts = {
   remark: describeRemark,
   copy: describeCopy,
   /** It names nobody, so that forgetting a student leaves no trace in a classmate's note. */
-  identical: ({ hash, others }: { hash: string; others: number }) => [
-    `handed in exactly the same files (${hash.slice(0, 8)}) as ${plural(others, "other student")}`,
+  identical: ({ others, ...attempt }: Suspect & { others: number }) => [
+    `handed in exactly the same files (${attempt.hash.slice(0, 8)}) as ${plural(others, "other student")}${describeAttempt(attempt)}`,
     "see Similar submissions in the report, and ask the students about it",
   ],
   "missing-disputed": ({ status }: { status: string }) => [
@@ -235,15 +238,19 @@ function describeDecision({ at, by, kind, value }: Decided): string {
   return `${phrases[kind] ?? `--${kind} "${value}"`} (${by}, ${at.slice(0, 10)} ${at.slice(11, 16)} UTC)`;
 }
 
-function describeCopy(original: Original & { hash: string }): Text {
+function describeAttempt({ isUncounted }: Suspect): string {
+  return isUncounted ? ", in an attempt that doesn't count" : "";
+}
+
+function describeCopy(original: Original & Suspect): Text {
   if (original.checkpoint !== undefined)
     return [
-      `matches ${describeOriginal(original)} (${original.percent}% of its code), which the full course offers to learners who are stuck`,
+      `matches ${describeOriginal(original)} (${original.percent}% of its code), which the full course offers to learners who are stuck${describeAttempt(original)}`,
       "if your class may not use checkpoints, ask the student about it; a learner's edition has none",
     ];
 
   return [
-    `has ${original.percent}% of the code of ${describeOriginal(original)}, which is public`,
+    `has ${original.percent}% of the code of ${describeOriginal(original)}, which is public${describeAttempt(original)}`,
     "compare the code on the student's page, and ask the student about it; hints and checkpoints reveal code of the reference too",
   ];
 }
@@ -294,5 +301,7 @@ export function describeReason(reason: Reason, classPath = "CLASS"): { why: stri
 export function isSameReason(left: Reason, right: Reason): boolean {
   // An update of the course can change what the same work resembles most.
   if (left.code === "copy" && right.code === "copy") return left.hash === right.hash;
+  if (left.code === "identical" && right.code === "identical")
+    return left.hash === right.hash && left.others === right.others;
   return isDeepStrictEqual({ ...left, detail: "" }, { ...right, detail: "" });
 }

@@ -65,9 +65,9 @@ function concealmentText({ concealed, revealed }: Publication): string {
 function identicalText({ data, identical, report }: Publication): string {
   const page = displayPath(join(dirname(report), "similarity.html"));
   const lines = data.tasks.flatMap((task) => {
-    const students = identical.flatMap((work) => (work.task === task && work.isShort ? work.students : []));
-    const text = `${students.length} students have identical files, short enough to match by chance; see ${page}`;
-    return students.length === 0 ? [] : `${bold(task)}  ${text}\n`;
+    const students = new Set(identical.flatMap((work) => (work.task === task && work.isShort ? work.students : [])));
+    const text = `${students.size} students have identical files, short enough to match by chance; see ${page}`;
+    return students.size === 0 ? [] : `${bold(task)}  ${text}\n`;
   });
   return lines.join("");
 }
