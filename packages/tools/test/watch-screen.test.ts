@@ -164,6 +164,20 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await terminal.end();
   });
 
+  it.each([
+    { folder: ".", command: "npm run grade -- 00 --requirement once", code: 1 },
+    { folder: `exercises/${warmUp}/src`, command: "npm run grade -- --requirement once", code: 0 },
+    { folder: `exercises/${warmUp}`, command: "npm run grade -- --requirement once --strict", code: 1 },
+    { folder: `exercises/${warmUp}`, command: "npm run grade -- --requirement once >/dev/null", code: 1 },
+  ])("in $folder, a failing $command exits with $code", async ({ folder, command, code }) => {
+    write("forgets-what-it-shipped");
+    const programs = join(root, "node_modules", ".bin");
+    const line = `PATH='${programs}':"$PATH" ${command}; echo "exit code $?."; sleep 600`;
+    terminal = new TerminalRecording(line, join(home, folder), laptop);
+
+    expect(await terminal.waitForText(/exit code \d+\./)).toContain(`exit code ${code}.`);
+  });
+
   it("npm test in an exercise's folder ends with the failure on the screen, above npm's own error", async () => {
     write(longRun);
     const programs = join(root, "node_modules", ".bin");

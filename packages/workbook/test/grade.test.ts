@@ -28,11 +28,15 @@ const starter = join(root, "exercises", "00-warm-up", "starter");
 describe("grade", async () => {
   const wrong = await graded("here.json", "00", "--mutant", "forgets-what-it-shipped");
 
-  it("an unstarted exercise exits with 0, or with 1 under --strict", async () => {
+  it("an unstarted exercise exits with 1", async () => {
     const { code, report } = await graded("starter.json", "00", "--submission", starter);
-    expect(code).toBe(0);
+    expect(code).toBe(1);
     expect(report.exercises[0]?.requirements.map(({ status }) => status)).toEqual(Array(4).fill("not-started"));
-    expect((await inThisProcess("grade", "00", "--submission", starter, "--strict")).code).toBe(1);
+  });
+
+  it("a mutant's failure exits with 0, or with 1 under --strict", async () => {
+    expect(wrong.code).toBe(0);
+    expect((await inThisProcess("grade", "00", "--mutant", "forgets-what-it-shipped", "--strict")).code).toBe(1);
   });
 
   it("the solution gets all points", async () => {
@@ -52,8 +56,7 @@ describe("grade", async () => {
   });
 
   it("a failure is one line, a diagram, the hint's name and a command that replays it", async () => {
-    const { out, code } = wrong;
-    expect(code).toBe(0);
+    const { out } = wrong;
     expect(out).toContain("✗ The shop shipped order 1 twice");
     expect(out).toMatch(/├─+ order 1 ─+►. +The shop receives order 1 again/);
     expect(out).toContain("npm run hint -- 00 the-missing-line");

@@ -50,11 +50,11 @@ it("is there", () => expect(count).toBeDefined());`;
 
   it("gets its points, and the type error", () => {
     expect(graded.out).toMatch(/100 of 100 points[\s\S]*shop\.ts:\d+: Type 'string' is not assignable[\s\S]*Next: 01/);
-    expect(graded.code).toBe(0);
   });
 
   it("gets the results of its test", () => {
     expect(graded.out).toMatch(/Your own tests: 1 passed, 1 failed[\s\S]*src\/shop\.test\.ts:3 > counts/);
+    expect(graded.code).toBe(1);
   });
 
   it("gets a command that shows the log", () => {

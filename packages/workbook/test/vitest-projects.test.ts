@@ -135,7 +135,7 @@ describe("mine", () => {
       /100 of 100 points[\s\S]*Your own tests: 1 passed, 1 failed[\s\S]*mine > adds[\s\S]*Next: 01/,
     );
     expect(tested.out + graded.out).not.toContain("bug in the workbook");
-    expect([tested.code, graded.code]).toEqual([1, 0]);
+    expect([tested.code, graded.code]).toEqual([1, 1]);
   });
 
   it.each([

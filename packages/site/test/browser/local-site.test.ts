@@ -50,9 +50,9 @@ async function startDashboard(): Promise<void> {
   link = await dashboard.waitFor(/(?<=Course site: )http\S+(?=\s)/);
 }
 
-async function run(command: string): Promise<string> {
+async function run(command: string, exitCode = 0): Promise<string> {
   const terminal = new LearnerTerminal(command, home);
-  expect(await terminal.waitForExit(), terminal.text).toBe(0);
+  expect(await terminal.waitForExit(), terminal.text).toBe(exitCode);
   return terminal.text;
 }
 
@@ -303,7 +303,7 @@ function testReplacedFiles(): void {
   });
 
   it("opens a longer exercise at the step and the score that status has", async () => {
-    await run("npm run reset -- 01 --checkpoint 2 --show-me && npm run grade -- 01");
+    await run("npm run reset -- 01 --checkpoint 2 --show-me && npm run grade -- 01", 1);
     const { points, step } = JSON.parse(await run("npm run -s status -- --json").then(toJson)).exercises[1];
 
     await page.goto(new URL("/exercises/01-two-phase-commit/", link).href);

@@ -7,6 +7,7 @@ import { learnerFolder } from "@workbook/course/internal/installation";
 import { requireReportFolder } from "@workbook/course/internal/json";
 import { describeNext } from "@workbook/course/internal/next-exercise";
 import type { GradeSettings } from "@workbook/grading";
+import { isInside } from "@workbook/launcher/internal/paths";
 import { Command, Option } from "commander";
 import { explainNothingGraded, gradeOnce, type OnceOptions, saveReport, writePages } from "../grade/grade-once.ts";
 import { createGradePrinter } from "../grade/grade-printer.ts";
@@ -37,7 +38,7 @@ export function gradeCommand(): Command {
     .option("--watch", "grade again whenever a file changes")
     .option("--all", "show the failing run of every requirement, not just the simplest one")
     .option("--verbose", "show how long each requirement and each search took")
-    .option("--strict", "exit with 1 instead of 0 when points are missing or one of your own tests fails")
+    .option("--strict", "exit with 1 on a failure, even with --mutant, or in a terminal in an exercise's folder")
     .addOption(
       new Option("--executor <KIND>", "run your code in the grader's process, or in a child process")
         .choices(["in-process", "child"])
@@ -68,8 +69,18 @@ async function grade(names: string[], options: Options): Promise<void> {
 
   const statuses = run.records.map(({ status }) => status);
   const hasErrors = run.errors.length + run.ownErrors.length > 0 || statuses.includes("error");
-  const hasFailures = isMissingPoints || statuses.includes("failed") || run.ownTests?.some(({ failure }) => failure);
-  if (hasErrors || (options.strict && hasFailures)) process.exitCode = 1;
+  const hasFailures = statuses.some((status) => status !== "passed") || run.ownTests?.some(({ failure }) => failure);
+  if (hasErrors || (hasFailures && exitsOnFailure(options))) process.exitCode = 1;
+}
+
+/**
+ * A failure is an exit code of 1, as in any test runner, with two exceptions. In an exercise's folder, npm would answer
+ * with seven lines of errors that push the report off the screen. And a mutant's failure is what was asked for.
+ */
+function exitsOnFailure({ strict = false, mutant }: Options): boolean {
+  const isInExercise = isInside(join(learnerFolder, "exercises"), dirname(process.cwd()));
+  const isExempt = (process.stdout.isTTY && isInExercise) || mutant !== undefined;
+  return strict || !isExempt;
 }
 
 /**
@@ -91,8 +102,8 @@ async function gradeOwnTests(settings: GradeSettings, options: Options): Promise
 
   const { tests, wrong: mutants, errors } = report;
   const hasErrors = errors.length > 0 || tests.some(({ status }) => status === "error");
-  const missesBugs = mutants.caught < mutants.outOf;
-  if (hasErrors || (options.strict && missesBugs)) process.exitCode = 1;
+  const hasFailures = mutants.caught < mutants.outOf || tests.some(({ status }) => status === "refused");
+  if (hasErrors || (hasFailures && exitsOnFailure(options))) process.exitCode = 1;
 }
 
 /** The first Ctrl-C aborts the grade gracefully, and a second one kills the process. */
