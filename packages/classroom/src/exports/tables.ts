@@ -1,7 +1,7 @@
 /** Exports a class's grades as CSV, JUnit XML and platform result files. Formats and columns are both table-driven. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { classFolder, filesBelow, readCanvasIds, type Student, saveFile } from "@workbook/intake/internal";
+import { classFolder, filesBelow, memoize, readCanvasIds, type Student, saveFile } from "@workbook/intake/internal";
 import { stringify } from "csv-stringify/sync";
 import { create } from "xmlbuilder2";
 import { withConcealment } from "../feedback/concealment.ts";
@@ -17,6 +17,7 @@ import {
   type Standing,
   worthOf,
 } from "../standings/graded-class.ts";
+import { findGroups } from "../standings/groups.ts";
 
 /** Renders a format's files, by path within the exports folder. */
 type Format = (data: ClassData, form?: CsvForm) => [path: string, text: string][];
@@ -102,13 +103,19 @@ function renderResultsFiles(data: ClassData, format: "gradescope" | "prairielear
   const standings = listGradeStandings(data).filter(
     ({ grade, gap }) => !gap || (format === "prairielearn" && grade.status === "refused"),
   );
-  return standings.map(({ student, task, grade, result }) => {
+  const groupsOf = memoize((task: string) => findGroups(data, task));
+
+  return standings.flatMap((own): [string, string][] => {
+    const { student, task } = own;
+    // Both platforms show a submission's results to the whole group.
+    const group = groupsOf(task).get(student);
+    const shown = group ? group.shared : own;
+    if (!shown) return [];
+
     // Gradescope holds back hidden requirements by itself, until the grades are published there.
     const settings = format === "gradescope" ? data.settings : withConcealment(data.settings, task);
-    return [
-      `${format}/${task}/${student}/results.json`,
-      `${JSON.stringify(render(grade, result, settings), null, 2)}\n`,
-    ];
+    const results = render(shown.grade, shown.result, settings);
+    return [[`${format}/${task}/${student}/results.json`, `${JSON.stringify(results, null, 2)}\n`]];
   });
 }
 

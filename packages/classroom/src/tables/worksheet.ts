@@ -137,13 +137,18 @@ export function findPlatformSource({ source, attempts = [] }: CollectedSubmissio
 
 /** Extracts each student's participant number and name from the paths of Moodle's uploads. */
 function findParticipants({ collection }: Pick<WorksheetContext, "collection">, task: string) {
-  return new Map(
+  const participants = new Map(
     collection.submissions.flatMap((submission) => {
       const [, name, number] =
         /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(findPlatformSource(submission)) ?? [];
       return submission.task === task && name && number ? [[submission.student, { number, name }] as const] : [];
     }),
   );
+
+  // In an assignment for groups, the numbers are the groups', which no worksheet has.
+  const numbers = new Set([...participants.values()].map(({ number }) => number));
+  if (numbers.size < participants.size) participants.clear();
+  return participants;
 }
 
 /**
