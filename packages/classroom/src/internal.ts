@@ -47,6 +47,7 @@ export { describeSheet } from "./report/submission/questions.ts";
 export { requireClassGrader } from "./standings/grade-class.ts";
 export { listRepricedTasks } from "./standings/graded-class.ts";
 export { isKept, rememberEarlierResults } from "./standings/grader-changes.ts";
+export { listOtherDueDates } from "./standings/moodle-dates.ts";
 export { watchPublishedWork } from "./standings/recollected-work.ts";
 export { removeTask, requireStudent } from "./storage/change-settings.ts";
 export { gitFileNames, requireMerged, writeGitFiles } from "./storage/git-files.ts";

@@ -13,6 +13,7 @@ import {
   grouped,
   isEarlier,
   isExtension,
+  memoize,
   readClassSettings,
   readData,
   readRoster,
@@ -25,6 +26,7 @@ import { findManualTime, type Note, readNotes } from "../records/notes.ts";
 import { readDownloaded } from "../tables/downloaded-table.ts";
 import { findWorksheetTask, readRecords } from "../tables/worksheet.ts";
 import { readDownloadTimes } from "./download-times.ts";
+import { classifyDueDates } from "./due-dates.ts";
 import { downloadsOf } from "./store-download.ts";
 
 type WorksheetRow = ReturnType<typeof readRecords>[0];
@@ -59,21 +61,51 @@ export function readSubmissions(folder: ClassFolder) {
     const { student, task, status } = submission;
     if (status === "collected") dateAttempts(submission, rowsFor(student, task), noteFor(student, task), times);
 
-    const row = rowFor(student, task);
-    for (const due of [row?.due, row?.extension]) if (due) extendDeadline(settings, student, task, due);
+    const extension = rowFor(student, task)?.extension;
+    if (extension) extendDeadline(settings, student, task, extension);
   }
+
+  const dueDates = Object.keys(settings.tasks).flatMap((task) => {
+    const taskRows = students.flatMap(({ id }) => rowFor(id, task) ?? []);
+    return applyOverrides(settings, task, taskRows, times);
+  });
 
   return {
     ...context,
     worksheets,
     /** A student's row for a task in the newest Moodle worksheet. */
     rowFor,
+    /** What the due date in that row means. */
+    dueDateFor: createLookup(dueDates),
     /** The student's rows in all worksheets, the oldest first. */
     rowsFor,
     /** The instructor's note on a student's grade for a task. */
     noteFor,
     ...times,
   };
+}
+
+/** Extends the deadlines of students with an override. `otherDue` is the deadline that each would have without it. */
+function applyOverrides(
+  settings: ClassSettings,
+  task: string,
+  rows: readonly WorksheetRow[],
+  { deadlineAt }: ReturnType<typeof readDownloadTimes>,
+) {
+  // Each group can have its own worksheet, and the ordinary date can change between two downloads.
+  const classifierAt = memoize((at: number) => {
+    const dates = rows.filter((row) => Math.abs(row.at - at) <= sameSessionMs).map(({ due }) => due);
+    return classifyDueDates(dates, [settings.tasks[task]?.due, deadlineAt(task, at)]);
+  });
+
+  return rows.flatMap(({ student, due, at }) => {
+    if (!due) return [];
+
+    const meaning = classifierAt(at)(due);
+    const otherDue = settingsFor(settings, student).tasks[task]?.due;
+    if (meaning.isOverride) extendDeadline(settings, student, task, due);
+    return { student, task, ...meaning, otherDue };
+  });
 }
 
 /** Of all the deadlines that a student has, the latest applies. */

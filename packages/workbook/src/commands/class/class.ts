@@ -18,7 +18,15 @@ import type { KeepOptions } from "./changed-grader.ts";
 import { acceptGrades, commentOnCluster, recordStudentChanges, type StudentOptions } from "./decisions.ts";
 import { addFormatOptions, type FormatOptions, toFormats, writeFormats } from "./formats.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grading.ts";
-import { createPrinter, displayPath, formatLines, type Print, personalPagesText, withName } from "./messages.ts";
+import {
+  createPrinter,
+  displayPath,
+  formatLines,
+  otherDueDatesText,
+  type Print,
+  personalPagesText,
+  withName,
+} from "./messages.ts";
 import { requireOneScope } from "./option-scopes.ts";
 import { confirmLatePolicy, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
 import { differencesText, previewText } from "./summary.ts";
@@ -73,9 +81,7 @@ export function classCommand(): Command {
 }
 
 async function run(dir: string, paths: readonly string[], options: Options, command: Command): Promise<void> {
-  const { classFolder, expandDownloads, listPersonalPages, watchPublishedWork } = await import(
-    "@workbook/classroom/internal"
-  );
+  const { classFolder, expandDownloads, watchPublishedWork } = await import("@workbook/classroom/internal");
   const folder = classFolder(resolve(dir));
   await requireClass(folder, dir);
   requireOneScope(command);
@@ -108,12 +114,21 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
   });
 
   if (publication && formats.length > 0) await writeFormats(folder, formats, options);
-  const personal = publication ? listPersonalPages(publication.data) : [];
-  if (!options.json) process.stdout.write(personalPagesText(personal));
+  const remarks = await printRemarks(publication, options);
 
   const wasInterrupted = !publication && existsSync(folder.collected);
   if (options.json && !options.dryRun && !wasInterrupted)
-    printJson("class-update", { ...imported, ...toJsonReport(publication), personal });
+    printJson("class-update", { ...imported, ...toJsonReport(publication), ...remarks });
+}
+
+/** Prints what the instructor has to know about the platform, and returns it as data. */
+async function printRemarks(publication: Publication | undefined, { json }: Options) {
+  const { listOtherDueDates, listPersonalPages } = await import("@workbook/classroom/internal");
+  const otherDueDates = publication ? listOtherDueDates(publication.data) : [];
+  const personal = publication ? listPersonalPages(publication.data) : [];
+
+  if (!json) process.stdout.write(otherDueDatesText(otherDueDates) + personalPagesText(personal));
+  return { otherDueDates, personal };
 }
 
 async function printPreview(folder: ClassFolder, change: Change | undefined, options: Options): Promise<void> {

@@ -49,6 +49,17 @@ export async function reasonsText(items: readonly Look[], { students }: ClassDat
   return lines.join("\n");
 }
 
+/** Says that Moodle shows the students another deadline than the one that counts. */
+export function otherDueDatesText(dates: readonly Record<"task" | "deadline" | "ordinary", string>[]): string {
+  const toMinute = (time: string) => `${time.slice(0, 10)} ${time.slice(11, 16)}`;
+  const texts = dates.map(
+    ({ task, deadline, ordinary }) =>
+      `In Moodle, ${task} seems to be due on ${toMinute(ordinary)}, but the class's deadline counts: ${toMinute(deadline)}. ` +
+      `If Moodle is right, pass --task ${task} --due ${toMinute(ordinary).replace(" ", "T")}, or correct the time zone in class.json.`,
+  );
+  return texts.map((text) => `\n${yellow(indented(text, 0))}\n`).join("");
+}
+
 /** Says where to find what a group's feedback leaves out. */
 export function personalPagesText(pages: readonly Record<"student" | "name" | "task" | "file", string>[]): string {
   if (pages.length === 0) return "";
