@@ -46,6 +46,7 @@ import { excusedMark } from "../standings/excused.ts";
 import { type ClassData, listGradeStandings } from "../standings/graded-class.ts";
 import { type Fall, findFall, findPendingFall, isKept, type PendingFall } from "../standings/grader-changes.ts";
 import { recoverGrades } from "../standings/migrations/unrecorded-grades.ts";
+import { findDoubtfulDueDate } from "../standings/moodle-dates.ts";
 import { readTexts } from "../storage/read-texts.ts";
 import { hasBecomeStricter } from "./migrations/unrecorded-editions.ts";
 import { listOrphanedDecisions, listUnappliedExtensions } from "./unapplied-decisions.ts";
@@ -303,13 +304,19 @@ function* checkMissing({ student, task, grade, gap }: GradeStanding, data: Class
   if (problems.some((problem) => (problem.cause ?? problem).code === "name-differs")) yield { code: "maybe-in-group" };
 }
 
-/** Reports a due date in Moodle that is before the class's deadline, and so doesn't count. */
-function* checkDueDate({ student, task }: GradeStanding, data: ClassData): Reasons {
+/** Reports a date in Moodle that may be an override, and an override that is before the class's deadline. */
+function* checkDueDate(standing: GradeStanding, data: ClassData): Reasons {
+  const { student, task } = standing;
+  const doubt = findDoubtfulDueDate(standing, data);
+  if (doubt) yield { code: "due-doubtful", ...doubt };
+
   const row = data.rowFor(student, task);
   const classDue = data.settings.tasks[task]?.due;
   if (!row?.due || !classDue) return;
 
   const due = row.extension ?? row.due;
+  if (due === data.dueDateFor(student, task)?.ordinary) return;
+
   // If the deadline has been postponed for everyone since the download, the worksheet just shows the old one.
   const deadlines = [classDue, data.deadlineAt(task, row.at) ?? classDue];
   if (deadlines.every((deadline) => isExtension(deadline, due))) yield { code: "due-earlier", due };

@@ -178,6 +178,10 @@ const texts = {
     `is due on ${due.slice(0, 10)} at ${due.slice(11, 16)} in Moodle, but the class's later deadline counts`,
     "check the deadline and the time zone in class.json; if Moodle is right about this student, grade late work manually",
   ],
+  "due-doubtful": ({ due, isCounted }: { due: string; isCounted: boolean }) => [
+    `is due on ${due.slice(0, 10)} at ${due.slice(11, 16)} in Moodle, which ${isCounted ? "counts as an override, but may be the assignment's ordinary date" : "counts as the assignment's ordinary date, but may be an override"}`,
+    `see Overrides in Moodle's assignment; if the student has ${isCounted ? "none, set the grade with --points" : "one, give the extension with --due"}`,
+  ],
   "attempts-differ": () => ["the worksheet and the submissions show different attempts", downloadAgain],
   "timely-work-unused": (_: { hash: string }) => [
     "a late attempt counts, although an earlier one was on time",
