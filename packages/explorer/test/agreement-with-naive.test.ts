@@ -69,6 +69,24 @@ class Client {
   }
 }
 
+describe("where a node puts work off by 0 ms, the explorer agrees with the naive search", () => {
+  const server = (ctx: Context) => ({
+    onHello: () => ctx.setTimer("flush", 0),
+    onTimer: () => ctx.send("client", { type: "welcome" }),
+  });
+  const deferring = clusterOf({ server, client: (ctx: Context) => new Client(ctx) });
+
+  it.each([{}, { timeouts: 1 }, { drops: 1, duplicates: 1 }, { pauses: 1 }, { crashes: 1, restarts: 1, timeouts: 1 }])(
+    "with the faults %j",
+    async (budgets) => {
+      const faults = { ...none, ...budgets };
+      const { coverage } = await exploreHere(deferring, { faults, maxTimeoutsPerPause, sometimes: goals });
+      const expected = await naiveSearch(deferring, faults);
+      expect({ states: coverage.states, transitions: coverage.transitions }).toEqual(expected);
+    },
+  );
+});
+
 describe("where messages can outlast a crash, the explorer agrees with the naive search", () => {
   const restart = { ...none, crashes: 1, restarts: 1 };
   const server = (ctx: Context) => ({ onHello: (from: string) => ctx.send(from, { type: "welcome" }) });

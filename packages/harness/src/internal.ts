@@ -34,6 +34,7 @@ export { type PathEntry, resultsEqual, stateKeyOf } from "./model/executor.ts";
 export { FaultBudgets, leastFaults } from "./model/fault-budgets.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./model/in-flight.ts";
 export { addLateChoices, hasLateMessages, listLateCandidates, listLateSets } from "./model/late-messages.ts";
+export { isDeferredWork } from "./model/local-state.ts";
 export {
   type Change,
   changeBy,

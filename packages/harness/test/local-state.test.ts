@@ -7,6 +7,21 @@ const applyEffects = (local: LocalState, ...effects: Effect[]) => {
 };
 const write = (record: string): Effect => ({ kind: "write", record });
 
+it("a timer ends no sooner than its delay, even without a runner's clock", () => {
+  const local = new LocalState(0, []);
+  for (let tenths = 1; tenths < 100; tenths++) {
+    const start = local.clock;
+    applyEffects(local, { kind: "setTimer", name: "t", ms: tenths / 10 }).receive({ kind: "timer", name: "t" });
+    expect(local.clock - start).toBeGreaterThanOrEqual(tenths / 10);
+  }
+});
+
+it("work that is put off by 0 ms is done in order", () => {
+  const local = applyEffects(new LocalState(0, []), { kind: "sleep", sleep: 1, ms: 0 });
+  applyEffects(local, { kind: "sleep", sleep: 0, ms: 0 });
+  expect(local.expirable().map(({ input }) => input)).toEqual([{ kind: "wake", sleep: 1 }]);
+});
+
 describe("a copy of a local state", () => {
   it("has an independent log", () => {
     const first = applyEffects(new LocalState(0, ["durable"]), write("a"));

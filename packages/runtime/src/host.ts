@@ -36,6 +36,8 @@ export interface HostOptions {
   readonly now?: () => number;
 }
 
+const maxTimeoutMs = 2 ** 31 - 1;
+
 /** One incarnation of a node. Its steps run one at a time. */
 export class Host {
   private readonly options: HostOptions;
@@ -114,7 +116,7 @@ export class Host {
       case "emit":
         return show?.(effect.observation);
       case "setTimer":
-        return this.setTimer(effect.name, effect.ms);
+        return this.setTimer(effect.name, this.local.clock + effect.ms);
       case "cancelTimer":
         return this.cancelTimer(effect.name);
       case "call":
@@ -124,9 +126,13 @@ export class Host {
     }
   }
 
-  private setTimer(name: string, ms: number): void {
+  /** `setTimeout` can fire a millisecond early, and can't wait for more than 24 days, so it may take several. */
+  private setTimer(name: string, deadline: number): void {
     this.cancelTimer(name);
-    const timer = setTimeout(() => this.expire(name, timer), ms);
+
+    const delayMs = Math.min(Math.max(0, deadline - this.now()), maxTimeoutMs);
+    const onTimeout = () => (this.now() < deadline ? this.setTimer(name, deadline) : this.expire(name, timer));
+    const timer: NodeJS.Timeout = setTimeout(onTimeout, delayMs);
     this.timers.set(name, timer);
   }
 

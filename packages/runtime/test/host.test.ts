@@ -90,6 +90,20 @@ describe("a node that runs as a process", () => {
     expect(inputs.filter(({ kind }) => kind === "timer").map((it) => "name" in it && it.name)).toEqual(["c"]);
   });
 
+  it("gets no timer's event before its time, however long the timer is", async () => {
+    const { host, inputs } = hostOf((input) => {
+      if (input.kind === "start") return [setTimer("far", 2 ** 32), setTimer("near", 2.9)];
+      return inputs.length < 20 ? [setTimer("near", 2.9)] : [];
+    });
+    host.start();
+    await vi.waitFor(() => expect(inputs.length).toBeGreaterThanOrEqual(20), { timeout: 10_000 });
+    host.stop();
+
+    const times = inputs.map(({ at = 0 }) => at);
+    expect(inputs).not.toContainEqual(expect.objectContaining({ name: "far" }));
+    expect(times.slice(1).filter((at, index) => at < times[index]! + 2.9)).toEqual([]);
+  });
+
   it("stops for good when a handler breaks a rule", async () => {
     const { host, did, inputs } = hostOf((input) => {
       if (input.kind === "start") return [{ kind: "sleep", sleep: 0, ms: 1 }];

@@ -18,7 +18,7 @@ import {
   toleranceMs,
 } from "./move.ts";
 import type { RunEnding } from "./property-checker.ts";
-import { type RunSetup, SimulatedRun } from "./simulated-run.ts";
+import { delayOf, type RunSetup, SimulatedRun } from "./simulated-run.ts";
 import {
   arrivalWindow,
   duplicateWindow,
@@ -343,7 +343,7 @@ export class RetimedRun extends SimulatedRun {
       return this.cluster.expire(node, timer);
     };
 
-    const dueMs = this.awakeMs + timer.ms;
+    const dueMs = this.awakeMs + delayOf(timer);
     const isPending = () => node.local.timerOf(key) === timer;
     const action = { fromMs: dueMs, toMs: dueMs, node, timer, isPending, perform };
     this.expiries.set(timer, action);

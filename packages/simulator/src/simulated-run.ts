@@ -55,6 +55,11 @@ const maxRunningSleeps = 1_000;
 /** Copying a message's lists takes time. Beyond their usual length, each `perEvent` items cost as much as an event. */
 const listItems = { usual: 50, perEvent: 5 };
 
+/** A timer's delay in whole microseconds. It's rounded up, unless the excess is only a floating-point error. */
+export function delayOf({ ms }: PendingTimer): number {
+  return Number.isInteger(ms) ? ms : Math.ceil(ms * 1000 - 1e-6) / 1000;
+}
+
 /** One run of one seed. */
 export class SimulatedRun implements Driver {
   readonly cluster: SimulatedCluster;
@@ -220,7 +225,7 @@ export class SimulatedRun implements Driver {
     const hasPiledUp = timer.input.kind === "wake" && timer.input.sleep > maxRunningSleeps;
     if (hasPiledUp && this.eventBudget < Infinity) this.eventBudget = this.events;
 
-    this.schedule("timer", { node, timer }, timer.ms);
+    this.schedule("timer", { node, timer }, delayOf(timer));
   }
 
   onRetryingCall(node: ModelNode, call: string): void {

@@ -45,9 +45,13 @@ export class Lookahead {
     this.system = system;
   }
 
-  /** Returns whether a firing is a tick after which the node goes on waiting. */
+  /**
+   * Returns whether a firing is a tick after which the node goes on waiting. One that is never early, such as work that
+   * was put off, begins no countdown, or else the whole wait would be free.
+   */
   beginsTicks(step: Step): boolean {
-    return isTick(step) && chooseTarget(step, step.input, this.system) !== undefined;
+    const isFree = this.system.immediates(step.before.number).includes(step.input);
+    return isTick(step) && !isFree && chooseTarget(step, step.input, this.system) !== undefined;
   }
 
   /**

@@ -45,6 +45,7 @@ export class CompiledReactions {
   readonly noOps = new NoOpDeliveries();
   private readonly timersByLocal: (readonly number[])[] = [];
   private readonly immediatesByLocal: (readonly number[])[] = [];
+  private readonly deferredWorkByLocal: boolean[] = [];
   private readonly guards: (Guard | false)[] = [];
   private codeLength = 1;
   private readonly programs = new PairMap();
@@ -70,6 +71,11 @@ export class CompiledReactions {
   /** The timers of a local state that may expire at any time, without counting as early. */
   immediates(local: number): readonly number[] {
     return (this.immediatesByLocal[local] ??= this.system.immediates?.(local) ?? []);
+  }
+
+  /** Returns whether a process that is up has put work off. */
+  hasDeferredWork(local: number): boolean {
+    return (this.deferredWorkByLocal[local] ??= this.system.hasDeferredWork?.(local) ?? false);
   }
 
   /** The condition on messages in flight under which a timer can expire; false if it has none. */

@@ -1,8 +1,8 @@
 /**
  * The next-state relation: enumerates every move that the network, timers and fault budgets allow in a state.
  *
- * - A state is *quiet* if no message can be delivered. A timer that fires in any other state is *early*, which counts
- *   as a fault, unless a pause has made it overdue.
+ * - A state is *quiet* if no message can be delivered, and no work has been put off by 0 ms. A timer that fires in any
+ *   other state is *early*, which counts as a fault, unless a pause has made it overdue.
  * - A *slot* is the counter in the state vector that a fault is charged to. See state/layout.ts, also for *refunds*.
  * - A message is *held* while its receiver is down. At the restart, it's either lost or *late*: still in flight.
  * - A `forgetless` network keeps every message forever, and may deliver it any number of times.
@@ -81,7 +81,7 @@ export class MoveGenerator {
 
   private emitMoves(): void {
     this.listMessages();
-    const isQuiet = !this.emitDeliveries();
+    const isQuiet = !this.emitDeliveries() && !this.hasDeferredWork();
     this.emitTimers(isQuiet);
     if (this.system.countDown) this.emitCountdowns(isQuiet);
     if (!this.isForgetless) {
@@ -92,6 +92,12 @@ export class MoveGenerator {
     }
     if (this.eventsAt[up]!.length > 0 || this.hasStopped) this.emitNodeEvents();
     this.emitPartitions();
+  }
+
+  private hasDeferredWork(): boolean {
+    for (let process = 0; process < this.layout.processes; process++)
+      if (this.writer.reactions.hasDeferredWork(this.local(process))) return true;
+    return false;
   }
 
   private listMessages(): void {

@@ -80,6 +80,8 @@ export interface System {
   timers(local: number): readonly number[];
   /** The timers of a local state that may expire at any time, without counting as early. */
   immediates?(local: number): readonly number[];
+  /** Returns whether the process has put work off, which is under way like a message in flight. */
+  hasDeferredWork?(local: number): boolean;
   /** Returns whether a timer has no effects, and only stands in the way of a later one. */
   isStale?(local: number, timer: number): boolean;
   /**

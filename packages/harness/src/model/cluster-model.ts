@@ -166,8 +166,8 @@ export class ClusterModel {
   }
 
   /**
-   * Returns whether a timer that expires now at a node is early: a message is in flight, and no pause accounts for the
-   * delay.
+   * Returns whether a timer that expires now at a node is early: a message is in flight or work has been put off, and
+   * no pause accounts for the delay.
    */
   isEarly(node: ModelNode, isQuiet = this.isQuiet): boolean {
     if (this.hasPausedNode) return !isQuiet;
@@ -178,10 +178,14 @@ export class ClusterModel {
     return this.nodes.some(({ status }) => status === "paused");
   }
 
-  /** True if no message can arrive. */
+  /** True if no message can arrive, and no running node has put work off. */
   get isQuiet(): boolean {
     for (const message of this.flight.all()) if (this.canArrive(message)) return false;
-    return true;
+    return !this.hasDeferredWork;
+  }
+
+  private get hasDeferredWork(): boolean {
+    return this.nodes.some(({ status, local }) => status === "up" && local.hasDeferredWork);
   }
 
   /** Sends the messages among these effects. A reply to a call that has ended is dropped. */
@@ -212,11 +216,11 @@ export class ClusterModel {
   }
 
   /**
-   * True if no message is in flight, not even to a paused node. A forgetless network keeps all messages, so there this
-   * is always true.
+   * True if nothing is under way, not even a message to a paused node. A forgetless network keeps all messages, so
+   * they don't count.
    */
   private get isIdle(): boolean {
-    return this.network === "forgetless" || this.flight.size === 0;
+    return (this.network === "forgetless" || this.flight.size === 0) && !this.hasDeferredWork;
   }
 
   /** Returns false for a reply whose call is no longer pending. */
