@@ -155,6 +155,38 @@ it.each([
   });
 });
 
+it("a workload that can't exceed the code's number leaves the budget to one that can", async () => {
+  const counter = defineCluster("counter", ({ size, events }: { size: number; events: number }) => ({
+    nodes: {
+      node: (ctx: Context) => ({
+        left: events,
+        onStart: () => (size > 1_000 ? ctx.decide("abort") : ctx.setTimer("next", 1)),
+        onTimer() {
+          if (--this.left > 0) this.onStart();
+        },
+      }),
+    },
+    inFlightCap: 1,
+  }));
+  const isSmall = always("small", ({ nodes }) => nodes.some(({ decision }) => decision) && "it forgets");
+  const scenarios = {
+    ...Object.fromEntries(
+      ["a", "b", "c"].map((name) => [
+        name,
+        (rng: Rng) => {
+          const size = rng.cap(rng.size(2, 4), 150);
+          return { cluster: counter({ size, events: rng.stressSize > 0 ? 99_000 : 1 }) };
+        },
+      ]),
+    ),
+    uncapped: (rng: Rng) => ({ cluster: counter({ size: rng.size(2, 4), events: 1 }), always: [isSmall] }),
+  };
+
+  const body: RequirementBody = async ({ fuzz }) =>
+    expectResult(await fuzz({ clusters: 4, faults: calm, scenarios })).toHold();
+  expect((await createGrader(counter)(body, { capacities: [1_000], depth: "found" })).status).toBe("failed");
+});
+
 it("a requirement gets the counts below its limit, and the lowest other one is reported as not checked", async () => {
   const body: RequirementBody = async ({ simulate, retryCounts }) => {
     expect(await retryCounts?.(500)).toEqual([16]);

@@ -257,13 +257,20 @@ async function stressTest(context: SearchContext, options: FuzzOptions): Promise
   for (const size of sizes) {
     const numbers = capacities.filter((capacity) => sizeFor(capacity) === size);
     const note = `the smaller clusters passed, and this one was made larger than ${numbers.join(" and ")}, which occurs in your code and may well be legal`;
-    const passedSize = await runStressTrials(context, generateStressTrials(options, size), maxEvents, note);
+    const trials = putLargeTrialsFirst([...generateStressTrials(options, size)], Math.min(...numbers));
+    const passedSize = await runStressTrials(context, trials, maxEvents, note);
     if (passedSize === undefined) break;
 
     exceeded.push(...numbers.filter((number) => number < passedSize));
   }
 
   return capacities.filter((capacity) => !exceeded.includes(capacity));
+}
+
+/** The trials share a budget, so those that their scenario has capped below the code's number get only what is left. */
+function putLargeTrialsFirst(trials: readonly Trial[], number: number): Trial[] {
+  const isLarge = ([, , , size = 0]: Trial) => size > number;
+  return [...trials.filter(isLarge), ...trials.filter((trial) => !isLarge(trial))];
 }
 
 /**
@@ -284,10 +291,10 @@ async function runStressTrials(
   let allHeld = true;
 
   for (const [cluster, simulation, scenario, size = 0] of trials) {
-    const isSkipped = events >= maxEvents || signal.aborted;
+    const hasTooManyNodes = Object.keys(cluster.nodes).length > stress.nodes;
+    const isSkipped = events >= maxEvents || hasTooManyNodes || signal.aborted;
     if (!reachedSizes.has(scenario)) reachedSizes.set(scenario, isSkipped ? 0 : size);
     if (isSkipped) continue;
-    if (Object.keys(cluster.nodes).length > stress.nodes) return undefined;
 
     const stressLog = new SearchLog();
     const trial: Trial = [cluster, { ...simulation, sometimes: [] }, scenario];
