@@ -14,7 +14,14 @@
  */
 
 export { sum } from "./numbers.ts";
-export { type Platform, providePlatform, type TargetCode, type TargetExecutor, type TargetRef } from "./platform.ts";
+export {
+  type Platform,
+  providePlatform,
+  type SearchDefaults,
+  type TargetCode,
+  type TargetExecutor,
+  type TargetRef,
+} from "./platform.ts";
 export { type JudgedRun, judgeRun, type RecordedRun } from "./probes/recorded-run.ts";
 export { findSampleRun, type SampleRun } from "./probes/sample-run.ts";
 export {

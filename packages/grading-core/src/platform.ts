@@ -38,6 +38,8 @@ export interface TargetRef {
 
 /** The options of a search whose defaults are in `exercise.json`. */
 export interface SearchDefaults {
+  /** True if `inFlightCap` only bounds the searches, as in the course's own exercises. Otherwise it's a rule. */
+  readonly excusesBursts?: boolean | undefined;
   readonly deliverAfterRestart?: boolean | undefined;
   readonly freeResends?: boolean | undefined;
 }

@@ -24,6 +24,7 @@ interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick
   readonly setting?: string;
   readonly target?: Target;
   readonly depth?: Depth;
+  readonly excusesBursts?: boolean;
 }
 
 /** Returns a function that grades the clusters that `build` makes by one requirement. */
@@ -39,6 +40,7 @@ export function createGrader(build: (params: never) => Cluster) {
       turn: () => new Promise((resolve) => setImmediate(resolve)),
       progress: () => () => {},
       reportSlowness,
+      searchDefaults: () => ({ excusesBursts: options.excusesBursts }),
     } as unknown as Platform);
     const graded = { target, setting, depth: options.depth };
     const settings = { version: "1" };

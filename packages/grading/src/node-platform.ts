@@ -20,7 +20,7 @@ import { provideFrameLocator } from "@workbook/grading-core/internal";
 import { Refusal } from "@workbook/harness";
 import { nodeHostEnvironment, openExecutor } from "@workbook/sandbox";
 import { isDebugged } from "./debugger.ts";
-import { readExercise } from "./exercise.ts";
+import { readSearchDefaults } from "./own-exercise.ts";
 import type { TargetBundle } from "./run/target-bundles.ts";
 import { locateFrame } from "./source-lines.ts";
 
@@ -89,7 +89,7 @@ export function receiveSlowness(listener: typeof onSlowness): void {
 provideFrameLocator(locateFrame);
 providePlatform({
   load,
-  searchDefaults: ({ settings, exercise }) => readExercise(settings.root, exercise),
+  searchDefaults: ({ settings, exercise }) => readSearchDefaults(settings.root, exercise),
   surroundings: nodeHostEnvironment,
   turn: () => new Promise<void>((resolve) => setImmediate(resolve)),
   progress: createProgressLine,

@@ -1,6 +1,19 @@
-/** Tells an instructor's exercise from one of the course's that has the same number. */
+/** Tells an instructor's exercise from one of the course's. */
 import { basename } from "node:path";
-import { exerciseIds, readExercise } from "./exercise.ts";
+import type { SearchDefaults } from "@workbook/grading-core";
+import { type Exercise, exerciseIds, readExercise } from "./exercise.ts";
+
+/** The course's own exercises are recognized by having both `strict` and `track`. */
+function isCourseExercise({ strict, track }: Exercise): boolean {
+  return strict === true && track !== undefined;
+}
+
+/** The options that an exercise's searches have, unless a requirement sets them. */
+export function readSearchDefaults(root: string, id: string): SearchDefaults {
+  const exercise = readExercise(root, id);
+  const { deliverAfterRestart, freeResends } = exercise;
+  return { deliverAfterRestart, freeResends, excusesBursts: isCourseExercise(exercise) };
+}
 
 /**
  * If an instructor's exercise shares this number with one of the course's, returns both. In an exercise's folder, the
@@ -10,11 +23,7 @@ export function findOwnExercise(root: string, number: string): { own: string; ot
   const matches = exerciseIds(root).filter((id) => id.slice(0, 2) === number.padStart(2, "0"));
   if (matches.length < 2 || matches.includes(basename(process.cwd()))) return undefined;
 
-  const others = matches.filter((id) => {
-    // The course's own exercises are recognized by having both `strict` and `track`.
-    const { strict, track } = readExercise(root, id);
-    return strict && track;
-  });
+  const others = matches.filter((id) => isCourseExercise(readExercise(root, id)));
   const [own, ...moreOwn] = matches.filter((id) => !others.includes(id));
   return own !== undefined && moreOwn.length === 0 ? { own, others } : undefined;
 }

@@ -33,7 +33,9 @@ import { platform, type TargetExecutor } from "../platform.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { RequirementBody, TestCase } from "../requirements/test-case.ts";
 import { checkScriptGoals } from "../scripting/play-target.ts";
+import { exceedsBound, raiseCap } from "../searches/checker-limits.ts";
 import { chooseCountdowns } from "../searches/countdown-search.ts";
+import { endsInFlood } from "../searches/floods.ts";
 import { openTarget } from "../searches/run-search.ts";
 import { emptyExploration, emptySimulation, listRetryCounts, withExerciseDefaults } from "../searches/search-target.ts";
 
@@ -213,7 +215,9 @@ class RunChecker {
       };
 
       const runToCheck = { choices: aliases?.toPlain.renameData(choices) ?? choices, judgesEnd: checksFinalState };
-      const verdict = await judge(cluster, { ...checkOptions, executor }, runToCheck);
+      const verdict = await judgePastBursts(testCase, this.run, cluster, (judged) =>
+        judge(judged, { ...checkOptions, executor }, runToCheck),
+      );
       if (verdict === undefined) return;
 
       const toAliased = <T>(data: T) => aliases?.toAlias.renameData(data) ?? data;
@@ -225,6 +229,23 @@ class RunChecker {
       await executor.close();
     }
   }
+}
+
+/** A run may exceed the cap on messages on its way to another violation, and a burst is none. */
+async function judgePastBursts(
+  testCase: TestCase,
+  run: RecordedRun,
+  cluster: Cluster,
+  judge: (cluster: Cluster) => Promise<RunVerdict | undefined>,
+): Promise<RunVerdict | undefined> {
+  const verdict = await judge(cluster);
+  const raised = raiseCap(cluster);
+  if (typeof verdict !== "object" || !exceedsBound(testCase, verdict) || !raised) return verdict;
+
+  const executor = await openTarget(testCase, cluster);
+  const choices = run.choices.slice(0, verdict.step + 1);
+  const isFlood = await endsInFlood(cluster, executor, { ...run, choices }).finally(() => executor.close());
+  return isFlood ? verdict : judgePastBursts(testCase, run, raised, judge);
 }
 
 function seedOf({ choices }: RecordedRun): number {

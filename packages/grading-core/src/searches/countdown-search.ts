@@ -5,17 +5,14 @@
  * unreached gets a deeper search before it fails the code.
  */
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
-import { type Budget, type Cluster, type Faults, isSame } from "@workbook/harness";
+import { type Budget, type Cluster, isSame } from "@workbook/harness";
 import { isAllowed, mayPause } from "@workbook/harness/internal";
 import type { TargetCode } from "../platform.ts";
-import { searchForWitness } from "../unbounded/witness-search.ts";
+import { hasDeeperWitness } from "../unbounded/witness-search.ts";
 import type { SearchOptions } from "./search-options.ts";
 import { exploreWithin, type WorkBudget } from "./work-budget.ts";
 
 type CountdownOptions = NonNullable<ExploreOptions["countdowns"]>;
-
-/** A deeper search has this many times the lost messages and early timeouts. */
-const deepening = 8;
 
 /** The provided nodes are exempt, because a requirement's budgets are made for them. */
 export function chooseCountdowns(
@@ -71,13 +68,12 @@ export async function searchDeeper(
   options: ExploreOptions,
   result: Exploration,
 ): Promise<Exploration> {
-  const faults = deepen(options.faults);
-  if (result.unreached.length === 0 || isSame({ ...faults }, { ...options.faults })) return result;
+  if (result.unreached.length === 0) return result;
 
   const countdowns = result.hasCountdowns ? options.countdowns : undefined;
   for (const goal of options.sometimes?.filter(({ name }) => result.unreached.includes(name)) ?? []) {
-    const witness = await searchForWitness(budget, cluster, { ...options, faults, countdowns, sometimes: [goal] });
-    if (!witness.isFound) return result;
+    const isFound = await hasDeeperWitness(budget, cluster, { ...options, countdowns, sometimes: [goal] });
+    if (!isFound) return result;
   }
 
   const goals = result.unreached.map((name) => `"${name}"`).join(" and ");
@@ -85,12 +81,4 @@ export async function searchDeeper(
   const summary = result.coverage.summary.replace(/^exhausted/, "tested");
   const coverage = { ...result.coverage, summary };
   return { ...result, needsMoreFaults: true, tested: true, unproved, unprovedPlainly: unproved, coverage };
-}
-
-function deepen(faults: Faults): Faults {
-  const multiply = (budget: Budget): Budget => {
-    if (typeof budget === "number") return deepening * budget;
-    return Object.fromEntries(Object.entries(budget).map(([location, count]) => [location, deepening * count]));
-  };
-  return { ...faults, drops: multiply(faults.drops), timeouts: multiply(faults.timeouts) };
 }

@@ -4,6 +4,8 @@ import type { NodeAliases } from "../migrations/renamed-nodes.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 import { describeTarget } from "../settings.ts";
+import { exceedsBound, raiseCap } from "./checker-limits.ts";
+import { endsInFlood, floodNote } from "./floods.ts";
 import type { Search, SearchLog } from "./search-log.ts";
 import { withStepCache } from "./step-cache.ts";
 
@@ -35,8 +37,8 @@ interface SearchPlan<R extends SearchResult> {
   readonly ifSkipped: R;
   /** Finds the cluster in which the violation occurred, if there are several. */
   readonly brokenIn?: (result: R) => Cluster | undefined;
-  /** Receives one executor per cluster. */
-  readonly search: (executors: readonly TargetExecutor[]) => Promise<R>;
+  /** Receives one executor per cluster, and the clusters to search, which may have a higher cap on messages. */
+  readonly search: (executors: readonly TargetExecutor[], clusters: readonly Cluster[]) => Promise<R>;
 }
 
 /**
@@ -44,11 +46,9 @@ interface SearchPlan<R extends SearchResult> {
  *
  * @throws Refusal when the target's files cannot be loaded
  */
-export async function runSearch<R extends SearchResult>(
-  { testCase, log }: SearchContext,
-  plan: SearchPlan<R>,
-): Promise<R> {
-  const { clusters, setting, conditions, scope, ifSkipped, search, brokenIn } = plan;
+export async function runSearch<R extends SearchResult>(context: SearchContext, plan: SearchPlan<R>): Promise<R> {
+  const { testCase, log } = context;
+  const { clusters, setting, conditions, scope, ifSkipped, brokenIn } = plan;
   const { graded } = testCase;
 
   if (graded.setting !== undefined && setting !== graded.setting) {
@@ -63,7 +63,7 @@ export async function runSearch<R extends SearchResult>(
   const executors = await Promise.all(clusters.map((cluster) => openTarget(testCase, cluster)));
   const startMs = performance.now();
   try {
-    const result = await search(executors);
+    const result = await searchPastBursts(context, plan, executors);
     log.currentStates = 0;
 
     const cluster = brokenIn?.(result) ?? clusters[0]!;
@@ -73,6 +73,37 @@ export async function runSearch<R extends SearchResult>(
   } finally {
     await Promise.all(executors.map((executor) => executor.close()));
   }
+}
+
+/**
+ * Searches within the cap on messages in flight, which gives a flood a short counterexample. If the code has only sent
+ * a burst, it searches again with a higher cap.
+ */
+async function searchPastBursts<R extends SearchResult>(
+  context: SearchContext,
+  plan: SearchPlan<R>,
+  executors: readonly TargetExecutor[],
+  clusters = plan.clusters,
+): Promise<R> {
+  const { testCase, log } = context;
+  const { search, brokenIn } = plan;
+
+  const startWork = log.budget.searched;
+  const result = await search(executors, clusters);
+  const { violation } = result;
+  if (!violation || !exceedsBound(testCase, violation)) return result;
+
+  const index = clusters.indexOf(brokenIn?.(result) ?? clusters[0]!);
+  // An examination's run belongs to none of these clusters.
+  const raised = clusters[index] && raiseCap(clusters[index]);
+  if (!raised) return result;
+
+  const run = { network: violation.trace.network, choices: violation.choices };
+  const isFlood = await endsInFlood(raised, executors[index]!, run);
+  if (isFlood) return { ...result, notes: [...result.notes, floodNote] };
+
+  log.budget.wasted += log.budget.searched - startWork;
+  return searchPastBursts(context, plan, executors, clusters.with(index, raised));
 }
 
 /**

@@ -23,6 +23,7 @@ import { findGrowth } from "../unbounded/growth.ts";
 import { searchWithoutSleeps } from "../unbounded/sleepless-search.ts";
 import { checkerLimits } from "./checker-limits.ts";
 import { chooseCountdowns, searchCountdowns, searchDeeper } from "./countdown-search.ts";
+import { describeHeldReply } from "./held-reply.ts";
 import { runSearch, type SearchContext, smokeLimits } from "./run-search.ts";
 import type { SearchOptions, SimulationOptions, SurveyTargetOptions } from "./search-options.ts";
 import { scopeOfExploration, scopeOfSimulation } from "./search-scope.ts";
@@ -42,7 +43,8 @@ export async function exploreTarget(
   const renamedSetting = plainSetting + renamedSuffix;
   const setting = testCase.graded.setting === renamedSetting ? renamedSetting : plainSetting;
 
-  const search = ([executor]: readonly TargetExecutor[]) => exploreOrTest(context, cluster, options, executor!);
+  const search = async ([executor]: readonly TargetExecutor[], [searched]: readonly Cluster[]) =>
+    noteHeldReply(await exploreOrTest(context, searched!, { cluster, spec: options, executor: executor! }));
   const ifSkipped = emptyExploration(setting);
   const result = await runSearch(context, {
     clusters: [cluster],
@@ -53,6 +55,11 @@ export async function exploreTarget(
     search,
   });
   return hitSmokeLimit(testCase, result) ? ifSkipped : result;
+}
+
+function noteHeldReply(result: Exploration): Exploration {
+  const note = result.violation && describeHeldReply(result.violation.trace);
+  return note ? { ...result, notes: [note, ...result.notes] } : result;
 }
 
 /** Fills in the conditions that a search leaves to its exercise. */
@@ -69,13 +76,14 @@ function isOwnTest({ options }: TestCase): boolean {
   return options.points === 0;
 }
 
+/** @param stated has the cluster with its own cap on messages, which keeps the random runs small */
 async function exploreOrTest(
   context: SearchContext,
   cluster: Cluster,
-  spec: SearchOptions,
-  executor: TargetExecutor,
+  stated: Pick<UnfinishedSearch, "cluster" | "executor"> & { readonly spec: SearchOptions },
 ): Promise<Exploration> {
   const { testCase, log } = context;
+  const { spec, executor } = stated;
   const { budget, widening } = log;
   const showProgress = createProgressLine(testCase);
   const code = await platform().load(testCase);
@@ -102,7 +110,7 @@ async function exploreOrTest(
   if (!hasFallback) return result;
 
   showProgress("the search can't finish, so the checker is trying long random runs");
-  return testInstead(context, { cluster, spec, result, executor, code }, options);
+  return testInstead(context, { ...stated, result, code }, options);
 }
 
 /** Tests the code of a search that has proved nothing, and says what makes it slow. */
@@ -167,8 +175,8 @@ export async function simulateTarget(
   const onProgress: SimulateOptions["onProgress"] = ({ runs, of, events }) =>
     showProgress(`${runs} of ${of} runs, ${formatCount(events)} events`);
   const controls = { onProgress, pause: platform().turn, signal };
-  const search = ([executor]: readonly TargetExecutor[]) =>
-    simulateAtScale(testCase, cluster, { ...options, ...samplingOptions, executor: executor!, ...controls });
+  const search = ([executor]: readonly TargetExecutor[], [searched]: readonly Cluster[]) =>
+    simulateAtScale(testCase, searched!, { ...options, ...samplingOptions, executor: executor!, ...controls });
 
   const conditions = { ...options, network: "multiset" } as const;
   const scope = scopeOfSimulation(options);
@@ -271,8 +279,8 @@ export async function surveyTarget<S>(
   const setting = surveyOf(clusters, options.network, options.faults);
   const scope = scopeOfExploration({ network: options.network, faults: options.faults ?? none });
 
-  const search = async (executors: readonly TargetExecutor[]) => {
-    const subjects = clusters.map((cluster, index) => ({ cluster, executor: executors[index]! }));
+  const search = async (executors: readonly TargetExecutor[], searched: readonly Cluster[]) => {
+    const subjects = searched.map((cluster, index) => ({ cluster, executor: executors[index]! }));
     const controls = controlSearch(context, options, createProgressLine(context.testCase));
     return excuseBound(context.testCase, await survey(subjects, { ...options, ...controls }), options);
   };

@@ -13,6 +13,7 @@ import {
   type Goal,
   type LiveRun,
   type NodeId,
+  neverStopsSending,
 } from "@workbook/harness";
 import {
   budgetOf,
@@ -25,6 +26,7 @@ import {
 } from "@workbook/harness/internal";
 import { Rng } from "@workbook/simulator";
 import { PropertyChecker } from "@workbook/simulator/internal";
+import { keepsSending } from "../searches/floods.ts";
 import { RandomWalk } from "./random-walk.ts";
 
 /** The conditions and properties of the unfinished search. */
@@ -75,6 +77,7 @@ export class LongRun {
   private readonly faults: Faults;
   readonly plan: RunPlan;
   private readonly rng: Rng;
+  private readonly inFlightCap: number;
   private readonly maxInFlight: number;
   /** The node whose timers don't fire during the stall. */
   private delayedNode: NodeId | undefined;
@@ -91,6 +94,7 @@ export class LongRun {
     this.faults = multisetFaults(spec);
     this.plan = plan;
     this.rng = new Rng(plan.seed, 1);
+    this.inFlightCap = cluster.inFlightCap;
     this.maxInFlight = 4 * cluster.inFlightCap;
     this.walk = new RandomWalk(cluster, this.faults, checker, liveRun);
     this.walk.deliversAfterRestart = plan.hasLateMessages === true;
@@ -223,15 +227,31 @@ export class LongRun {
       unmetChecks = unmetChecks.filter((check) => check());
       if (!allowedChoices.some(isRepair)) grace--;
       const hasRecovered = grace < 0 && unmetChecks.length === 0;
-      if (hasRecovered || !this.canWait(1e10 * maxDelayMs)) return;
+      if (hasRecovered) return;
 
-      await walk.take(rng.oneOf(allowedChoices));
+      const isOverflowing = walk.model.flight.size > this.maxInFlight;
+      if (isOverflowing) await this.drain();
+      if (!this.canWait(1e10 * maxDelayMs)) return;
+      if (!isOverflowing) await walk.take(rng.oneOf(allowedChoices));
     }
 
     if (walk.checker.violation || walk.todo !== undefined) return;
     this.why = { reason: walk.enabledChoices.some(isAllowed) ? "tested" : "quiet" };
     walk.checker.violation = unmetChecks.map((check) => check()).find((failure) => failure);
     if (walk.checker.violation) this.stuckAt = startStep;
+  }
+
+  /** Lets a burst of messages end. If it doesn't, the run fails where the network has overflowed. */
+  private async drain(): Promise<void> {
+    const { walk } = this;
+    const overflowStep = walk.choices.length;
+    const failure = neverStopsSending(walk.model.flight.size, this.inFlightCap);
+
+    const take = (choice: Choice) => walk.take(choice).then(() => !walk.checker.violation && walk.todo === undefined);
+    if (!(await keepsSending(walk.model, take))) return;
+
+    walk.checker.violation = failure;
+    walk.choices.length = overflowStep;
   }
 
   private checkGoal(goal: Goal): PropertyFailure | undefined {

@@ -4,7 +4,7 @@
  * code that does nothing. So one more search runs on a separate budget, and stops at the first witness.
  */
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
-import { always, type Cluster, type Executor, isSame, none } from "@workbook/harness";
+import { always, type Budget, type Cluster, type Executor, isSame, none } from "@workbook/harness";
 import { readClassName } from "@workbook/harness/internal";
 import { platform } from "../platform.ts";
 import type { Search } from "../searches/search-log.ts";
@@ -29,6 +29,9 @@ export type WitnessResult =
   /** There are too many states to tell. */
   | { readonly kind: "unknown" };
 
+/** A deeper search has this many times the lost messages and early timeouts, or else this many early timeouts. */
+const deepening = 8;
+
 const timerEffects = new Set(["setTimer", "cancelTimer", "sleep"]);
 
 export async function findWitness(query: WitnessQuery): Promise<WitnessResult> {
@@ -38,7 +41,12 @@ export async function findWitness(query: WitnessQuery): Promise<WitnessResult> {
   // Every network and every budget of faults allows the runs without a fault, and most goals need none.
   const withoutFaults = await search(query, { ...spec, network: "multiset", faults: none });
   const hasFaults = spec.network !== "multiset" || !isSame({ ...spec.faults }, { ...none });
-  return withoutFaults.kind === "found" || !hasFaults ? withoutFaults : search(query, spec);
+  const result = withoutFaults.kind === "found" || !hasFaults ? withoutFaults : await search(query, spec);
+  if (result.kind !== "none") return result;
+
+  const { cluster, executor, budget, signal } = query;
+  const options = { ...spec, executor, pause: platform().turn, signal };
+  return (await hasDeeperWitness(budget.for("deeper"), cluster, options)) ? { kind: "found" } : result;
 }
 
 function hasWitness(earlier: Search, { cluster, spec }: WitnessQuery): boolean {
@@ -72,8 +80,35 @@ async function search(query: WitnessQuery, spec: SearchSpec): Promise<WitnessRes
   return hasSpentBudget && hasActed ? { kind: "unknown" } : { kind: "none", missed };
 }
 
+/**
+ * Returns whether a run with more faults reaches one of the `sometimes` goals. It first multiplies those that the
+ * search has. Then it lets every node's timers fire early, because code that reacts at its next poll otherwise never
+ * does so while a message is in flight.
+ */
+export async function hasDeeperWitness(
+  budget: WorkBudget,
+  cluster: Cluster,
+  options: ExploreOptions,
+): Promise<boolean> {
+  const { drops, timeouts } = options.faults;
+  const multiplied = { ...options.faults, drops: deepen(drops), timeouts: deepen(timeouts) };
+  const hasTimeoutsEverywhere = typeof timeouts === "number" && timeouts > 0;
+  const attempts = [multiplied, ...(hasTimeoutsEverywhere ? [] : [{ ...options.faults, timeouts: deepening }])];
+
+  for (const faults of attempts) {
+    if (isSame({ ...faults }, { ...options.faults })) continue;
+    if ((await searchForWitness(budget, cluster, { ...options, faults })).isFound) return true;
+  }
+  return false;
+}
+
+function deepen(budget: Budget): Budget {
+  if (typeof budget === "number") return deepening * budget;
+  return Object.fromEntries(Object.entries(budget).map(([location, count]) => [location, deepening * count]));
+}
+
 /** Searches until a run reaches one of the `sometimes` goals. It checks nothing else. */
-export async function searchForWitness(budget: WorkBudget, cluster: Cluster, options: ExploreOptions) {
+async function searchForWitness(budget: WorkBudget, cluster: Cluster, options: ExploreOptions) {
   // Watch the goals as invariants: the explorer checks those in each state, but goals only when the search ends.
   let isFound = false;
   const watchers = (options.sometimes ?? []).map(({ name, monitor, reached }) =>

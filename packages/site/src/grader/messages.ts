@@ -9,7 +9,7 @@ import type { Exercise, Hint } from "@workbook/grading";
 import type { Edition } from "@workbook/grading/edition";
 import type { Diagnosis, Lesson } from "@workbook/grading/feedback";
 import type { ChangedLines } from "@workbook/grading/internal/changed-lines";
-import type { Depth, RequirementRecord, TestedProtocol } from "@workbook/grading-core";
+import type { Depth, RequirementRecord, SearchDefaults, TestedProtocol } from "@workbook/grading-core";
 import type { Failure } from "@workbook/harness";
 import type { GameRequest, GameResponse } from "../adversary/rpc.ts";
 import type { Schedule } from "./schedules.ts";
@@ -23,7 +23,7 @@ export interface WorkbenchExercise {
   readonly guarantees?: Exercise["guarantees"];
   readonly rules: Lesson["rules"];
   readonly situations?: Lesson["situations"];
-  readonly searchDefaults?: Pick<Exercise, "deliverAfterRestart" | "freeResends"> | undefined;
+  readonly searchDefaults?: SearchDefaults | undefined;
   /** What the requirements that this edition lacks are worth. */
   readonly hiddenPoints?: Exercise["hiddenPoints"];
   /** The course's release and requirements, for the archive that a learner hands in. */

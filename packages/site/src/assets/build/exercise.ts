@@ -6,7 +6,14 @@ import { type BundleMap, decodeLineMap } from "@workbook/compiler/browser";
 import { findPractice } from "@workbook/course/internal/practice";
 import { readExercise, readHints } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
-import { readLesson, readRelease, readSources, readTracks, versionOf } from "@workbook/grading/course";
+import {
+  readLesson,
+  readRelease,
+  readSearchDefaults,
+  readSources,
+  readTracks,
+  versionOf,
+} from "@workbook/grading/course";
 import { hashVisibleRequirements, withEditionFormat } from "@workbook/grading/edition";
 import { listExerciseTests } from "@workbook/grading/internal/test-files";
 import { hashTests } from "@workbook/workbook/internal/site/exercise-sources";
@@ -18,7 +25,7 @@ import { readOuterModules } from "./outer-modules.ts";
 /** Includes every requirement that this edition has. A class's edition has no hidden ones. */
 export async function buildWorkbenchExercise(root: string, id: string): Promise<WorkbenchExercise> {
   const folder = join(root, "exercises", id);
-  const { steps = [], citations, guarantees, hiddenPoints, deliverAfterRestart, freeResends } = readExercise(root, id);
+  const { steps = [], citations, guarantees, hiddenPoints } = readExercise(root, id);
   const { rules, situations } = readLesson(root, id);
 
   return {
@@ -28,7 +35,7 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
     guarantees,
     rules,
     situations,
-    searchDefaults: { deliverAfterRestart, freeResends },
+    searchDefaults: readSearchDefaults(root, id),
     hiddenPoints,
     hints: readHints(root, id),
     checkpointCount: countCheckpoints(root, id),
