@@ -47,10 +47,10 @@ describe("a class list", () => {
     const files = { "roster.csv": iconv.encode(listOf(["Ann Lee", "Jörg Müller"]), "windows-1252") };
 
     expect(errorOf(open(files))).toMatchInlineSnapshot(
-      `"roster.csv: line 3 is not valid UTF-8; save it as UTF-8 (in Excel: CSV UTF-8), or name its encoding, as in --encoding windows-1252"`,
+      `"roster.csv: line 3 is not valid UTF-8; save it as UTF-8 (in Excel: CSV UTF-8), or name its encoding: --encoding windows-1252 reads "Jörg Müller"; --encoding macroman reads "Jˆrg M¸ller"; --encoding windows-1251 reads "Jцrg Mьller"; --encoding gbk reads "J鰎g M黮ler""`,
     );
     expect(errorOf(open(files, "euc-kr"))).toMatchInlineSnapshot(
-      `"roster.csv: line 3 is not valid EUC-KR; save it as UTF-8 (in Excel: CSV UTF-8), or name its encoding, as in --encoding windows-1252"`,
+      `"roster.csv: line 3 is not valid EUC-KR; save it as UTF-8 (in Excel: CSV UTF-8), or name its encoding: --encoding windows-1252 reads "Jörg Müller"; --encoding macroman reads "Jˆrg M¸ller"; --encoding windows-1251 reads "Jцrg Mьller"; --encoding gbk reads "J鰎g M黮ler""`,
     );
     expect(errorOf(open(files, "ansi"))).toMatchInlineSnapshot(
       `"--encoding ansi: there is no such encoding; write a name such as windows-1252, macroman, gbk or shift_jis"`,

@@ -59,6 +59,47 @@ it("the same command with the right encoding corrects a wrong one", async () => 
   expect(namesIn(await update())).toEqual(["Petr Kučera"]);
 });
 
+it("the command shows how it has read a new table, also in the encoding that it remembers", async () => {
+  const { download, update } = course();
+  const listIn = (encoding: string, row: string) => encoded({ encoding, text: `id,name\ns1,Ann Lee\n${row}\n` });
+
+  download(11, { "list.csv": listIn("windows-1252", "s2,José Núñez") });
+  expect((await update("--encoding", "windows-1252")).err).toContain('read as windows-1252: "José Núñez"');
+  expect((await update()).err).not.toContain("read as");
+
+  download(12, { "list2.csv": listIn("macroman", "s3,Jörg Müller") });
+  expect((await update()).err).toContain('read as windows-1252: "Jšrg MŸller"');
+});
+
+it.each([
+  ["Jörg Müller", "windows-1252", "cp437"],
+  ["Søren Bjørn", "windows-1252", "cp850"],
+  ["Jörg Müller", "windows-1252", "windows-1252"],
+  ["Иван Петров", "windows-1251", "cp866"],
+])("%s is in a table in %s, and in an archive in %s", async (name, encoding, inArchive) => {
+  const { dir, download, update } = course();
+  download(11, {
+    "list.csv": encoded({ encoding, text: `id,name\ns1,${name}\n` }),
+    "all.zip": uploadOf(name, inArchive),
+  });
+
+  expect((await update("--encoding", encoding)).points()).toEqual([20]);
+  const { grades, look } = await type(dir);
+  expect(grades).toMatchObject([{ name, final: 20 }]);
+  expect(look.filter(({ student }) => student === undefined)).toEqual([]);
+});
+
+it("an archive's code page isn't remembered for tables", async () => {
+  const { dir, downloads, download, update } = course();
+  download(11, { "list.csv": "id,name\ns1,Jörg Müller\n", "all.zip": uploadOf("Jörg Müller", "cp850") });
+  await update("--encoding", "cp850");
+
+  download(12, { "list2.csv": encoded({ encoding: "windows-1252", text: "id,name\ns1,Jörg Müller\n" }) });
+  expect((await type(dir, join(downloads, "list2.csv"))).unused).toMatchObject([
+    { why: expect.stringContaining("not valid UTF-8") },
+  ]);
+});
+
 it("a class without records gets them from its gradebook, and no download changes", async () => {
   const { dir, read, outcome: original } = await classInGbk();
   const downloads = contentsOf(join(dir, "downloads"));

@@ -72,8 +72,8 @@ interface DeliveryToCollect extends Delivery, Pick<Arrival, "deadlines"> {
 /** Does the work of `collectClass`, for a download whose time is known. */
 export async function collectDelivery(folder: ClassFolder, given: DeliveryToCollect, onStudent: (id: string) => void) {
   const settings = readClassSettings(folder.settings);
+  await applyNameEncoding(folder, given.from, given.key);
   const unpacker = new Unpacker(folder.dir, zoneOf(settings));
-  applyNameEncoding(folder, given.key);
 
   try {
     const context = { folder, settings, tasks: resolveTasks(settings, given.task, given.isAssignment) };

@@ -99,9 +99,41 @@ function decode(file: string, bytes: Buffer): DecodedText {
   if (isIntact) return { encoding, text };
 
   const line = text.slice(0, Math.max(0, text.indexOf("\ufffd"))).split(/\r\n?|\n/).length;
-  const option = ownEncoding ? "" : ", or name its encoding, as in --encoding windows-1252";
+  const option = ownEncoding ? "" : `, or ${suggestEncodings(bytes)}`;
   const problem = `line ${line} is not valid ${(encoding ?? "utf-8").toUpperCase()}`;
   throw createInputError("bad-encoding", `${file}: ${problem}; ${saveAdvice(file)}${option}`);
+}
+
+/** What Excel writes on Windows and on a Mac, in the most common languages. */
+const commonEncodings = ["windows-1252", "macroman", "windows-1250", "windows-1251", "gbk", "shift_jis"];
+
+/** Only a reader can tell which encoding is right, so this shows what each makes of the file. */
+function suggestEncodings(bytes: Buffer): string {
+  const options = new Map<string, string>();
+  for (const encoding of commonEncodings) {
+    const text = iconv.decode(bytes, encoding);
+    const sample = sampleLetters(text, 2);
+    const isValid = !text.includes("\ufffd") && !text.includes("\0");
+    if (isValid && sample && !options.has(sample)) options.set(sample, `--encoding ${encoding} reads ${sample}`);
+  }
+  return options.size === 0
+    ? "name its encoding with --encoding"
+    : `name its encoding: ${[...options.values()].join("; ")}`;
+}
+
+/** Quotes the first few cells that bring a new letter outside ASCII. */
+export function sampleLetters(text: string, maxCells = 5): string {
+  const seen = new Set<string>();
+  const samples: string[] = [];
+  for (const cell of text.split(/[,;|\t"\r\n]+/)) {
+    const letters = cell.match(/\P{ASCII}/gu) ?? [];
+    if (letters.every((letter) => seen.has(letter))) continue;
+
+    for (const letter of letters) seen.add(letter);
+    samples.push(`"${printable(cell.trim().slice(0, 40))}"`);
+    if (samples.length === maxCells) break;
+  }
+  return samples.join(", ");
 }
 
 function saveAdvice(file: string): string {
