@@ -22,6 +22,7 @@ export { saveEditedSubmissions } from "./downloads/edited-submissions.ts";
 export { confirmCollected, isEmailedWork, storeEmailedWork, withdrawEmailedWork } from "./downloads/emailed-work.ts";
 export { abbreviateTask } from "./downloads/store-download.ts";
 export { readSubmissions } from "./downloads/submission-times.ts";
+export { reviewFolder } from "./forget/review-pages.ts";
 export * from "./index.ts";
 export { finishRecovery, logNewDownloads, recoverFromMerge } from "./merges/merge-recovery.ts";
 export { planRedo } from "./merges/redo-decisions.ts";

@@ -33,12 +33,13 @@ import { listAttempts } from "../grade/make-gradebook.ts";
 import { resultKey } from "../grade/results.ts";
 import { readDecisions } from "../records/decisions.ts";
 import { emptyDownload, type StoredDownload } from "../records/download-log.ts";
-import { addTombstone } from "../records/forgotten.ts";
+import { addTombstone, mentions } from "../records/forgotten.ts";
 import { type Note, readNotes, removeNotes } from "../records/notes.ts";
 import { readPublished, updatePublished } from "../records/published.ts";
 import { readClass } from "../standings/graded-class.ts";
 import { listExtensionsOf, removeExtensions } from "../storage/change-settings.ts";
 import { rewriteLog, timeAfter } from "../storage/log-file.ts";
+import { listReviewPages, listShownWork, type ReviewPage } from "./review-pages.ts";
 
 /** One deletion, with its description. */
 export interface Forgetting {
@@ -66,10 +67,12 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   const inactive = collection?.inactive?.filter(isOther);
   const collected = listSubmissions(collection);
   const extensions = listExtensionsOf(folder, everyone, student);
+  const rows = listOwnRows(folder, student, everyone);
   const editedCopies = namesAt(folder.edited).filter((name) => name === student || name.endsWith(".csv"));
 
   return [
-    planTombstone(folder, student, everyone),
+    planTombstone(folder, student, rows, everyone),
+    planReviewPages(root, folder, student, rows),
     plan(folder.settings, "extensions", () => removeExtensions(folder, extensions)),
     { what: `${folder.history}: other names, and emailed work`, carryOut: () => removeFromHistory(folder, student) },
     plan(folder.published, "earlier grades", () => removeFromPublished(folder, student)),
@@ -92,22 +95,48 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   ].flat();
 }
 
-/** It comes first, so that the next command finishes an interrupted deletion. */
-function planTombstone(folder: ClassFolder, student: string, everyone: readonly KnownStudent[]): Forgetting {
-  const downloads = listArrivals(folder);
+/** Lists each way in which a table has the student. */
+function listOwnRows(folder: ClassFolder, student: string, everyone: readonly KnownStudent[]): KnownStudent[] {
   const people = new People(everyone);
-  const tables = [folder.roster, ...downloads.flatMap(({ kind, path }) => (kind === "works" ? [] : path))];
+  const tables = [folder.roster, ...listArrivals(folder).flatMap(({ kind, path }) => (kind === "works" ? [] : path))];
   const rows = [...everyone, ...tables.flatMap(listRows)];
-  const own = rows.filter((row) => (people.idOf(row) ?? row.id) === student);
+  return [{ id: student, name: "" }, ...rows.filter((row) => (people.idOf(row) ?? row.id) === student)];
+}
 
+/** A page of identical code stays if its path says that it's a classmate's. */
+function planReviewPages(root: string, folder: ClassFolder, student: string, rows: readonly KnownStudent[]) {
+  const classmates = readEveryone(folder).filter(({ id }) => id !== student);
+  const submissions = listSubmissions(readCollection(folder));
+  const own = submissions.filter((one) => one.student === student);
+
+  const isTheirs = (page: ReviewPage) => {
+    if (mentions(page.title, rows, classmates)) return true;
+
+    const hashes = listShownWork(page, folder, own);
+    const twins = submissions.filter((one) => listAttempts(one).some(({ hash }) => hashes.includes(hash)));
+    const twinRows = classmates.filter(({ id }) => twins.some((one) => one.student === id));
+    return hashes.length > 0 && !mentions(page.title, twinRows, rows);
+  };
+  return listReviewPages(root)
+    .filter(isTheirs)
+    .flatMap(({ file }) => plan(file, "a page from npm run review"));
+}
+
+/** It comes first, so that the next command finishes an interrupted deletion. */
+function planTombstone(
+  folder: ClassFolder,
+  student: string,
+  rows: readonly KnownStudent[],
+  everyone: readonly KnownStudent[],
+): Forgetting {
   const logs = [...readDecisions(folder), ...readOverrides(folder.overrides)];
   const forgotten = {
     at: timeAfter(logs.filter((entry) => entry.student === student)),
     student,
-    rows: [{ id: student, name: "" }, ...own],
+    rows,
     classmates: everyone.filter(({ id }) => id !== student),
     extensions: listExtensionsOf(folder, everyone, student).map(({ due }) => due),
-    downloads: downloads.map(({ key }) => key),
+    downloads: listArrivals(folder).map(({ key }) => key),
   };
   const what = `${folder.forgotten}: gets hashes of the student's name and ids, so that no Git merge restores the data`;
   return { what, carryOut: () => addTombstone(folder, forgotten) };
@@ -249,8 +278,8 @@ function listReusedKeys(root: string, submissions: readonly CollectedSubmission[
 
   return [
     ...attempts.map(({ task, hash }) => resultKey(task, hash, graders.get(task)!)),
-    ...notes.flatMap(({ task, earlierResult: earlier }) =>
-      earlier ? resultKey(task, earlier.hash, earlier.grader) : [],
+    ...notes.flatMap(({ task, earlierResult = [], otherResults = [] }) =>
+      [earlierResult, otherResults].flat().map(({ hash, grader }) => resultKey(task, hash, grader)),
     ),
   ];
 }

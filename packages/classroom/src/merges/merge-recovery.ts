@@ -2,7 +2,7 @@
  * Repairs what a Git merge has done to a class's downloads and to its forgotten students. Nobody tells us of a merge,
  * so every command compares the logs with the other files. `redo-decisions.ts` does the same for decisions.
  */
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import {
   type ClassFolder,
@@ -21,6 +21,7 @@ import { saveEditedSubmissions } from "../downloads/edited-submissions.ts";
 import { downloadsOf } from "../downloads/store-download.ts";
 import { listSubmissions, planDerivedFiles, planUnusedResults, readCollection } from "../forget/forget.ts";
 import { type Cutoff, findCutoff, findTraces, listOldArchives, type Trace } from "../forget/forget-again.ts";
+import { listReviewPages } from "../forget/review-pages.ts";
 import type { Gradebook } from "../grade/gradebook.ts";
 import { emptyDownload, logDownloads, planRecordRedo, readDownloadLog } from "../records/download-log.ts";
 import { readTombstones } from "../records/forgotten.ts";
@@ -142,5 +143,6 @@ function removeLeftovers(root: string, folder: ClassFolder, cutoffs: readonly Cu
   const strangers = collection?.strangers.filter(({ source }) => !isMentioned(source));
   if (collection) writeData(folder.collected, { ...collection, strangers });
 
+  for (const { file, title } of listReviewPages(root)) if (isMentioned(title)) rmSync(file);
   for (const { carryOut } of planUnusedResults(root, folder)) carryOut();
 }

@@ -47,6 +47,20 @@ function listNames({ name }: KnownStudent): string[] {
   return words.map((_, first) => `name ${[...words.slice(first), ...words.slice(0, first)].join("")}`);
 }
 
+function listOwnMarks(rows: readonly KnownStudent[], classmates: readonly KnownStudent[]): string[] {
+  const listMarks = (row: KnownStudent) => [...listIds(row), ...listNames(row)];
+  const shared = new Set(classmates.flatMap(listMarks));
+  return unique(rows.flatMap(listMarks)).filter((mark) => !shared.has(mark));
+}
+
+const toMarks = (words: readonly string[]) => [words.join(" "), `name ${words.join("")}`];
+
+/** Whether a text has an id, an address or a name from these rows that no classmate has. */
+export function mentions(text: string, rows: readonly KnownStudent[], classmates: readonly KnownStudent[]): boolean {
+  const found = new Set(listRuns(tokenize(text)).flatMap(toMarks));
+  return listOwnMarks(rows, classmates).some((mark) => found.has(mark));
+}
+
 interface Forgotten {
   readonly at: string;
   readonly student: string;
@@ -61,10 +75,7 @@ export function addTombstone(folder: ClassFolder, { at, student, rows, classmate
   const salt = randomBytes(12).toString("base64url");
   const hash = (text: string) => hashWithSalt(salt, text);
 
-  const listMarks = (row: KnownStudent) => [...listIds(row), ...listNames(row)];
-  const shared = new Set(classmates.flatMap(listMarks));
-  const marks = unique(rows.flatMap(listMarks)).filter((mark) => !shared.has(mark));
-
+  const marks = listOwnMarks(rows, classmates);
   const hashes = { student: hash(student), marks: marks.map(hash).sort(), extensions: known.extensions.map(hash) };
   appendToLog(folder.forgotten, tombstoneSchema.parse({ at, salt, ...hashes, downloads: known.downloads }));
 }
@@ -78,7 +89,7 @@ export function readTombstones(folder: ClassFolder) {
     const hash = memoize((text: string) => hashWithSalt(salt, text));
     const isMark = (mark: string) => entry.marks.includes(hash(mark));
     const hasId = (id: string) => hash(id) === entry.student;
-    const isSpelledBy = (words: readonly string[]) => isMark(words.join(" ")) || isMark(`name ${words.join("")}`);
+    const isSpelledBy = (words: readonly string[]) => toMarks(words).some(isMark);
 
     return {
       at,

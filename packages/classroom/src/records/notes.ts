@@ -9,6 +9,17 @@ import { parseChange, wasAcceptedAsSentence } from "../reasons/migrations/former
 import { isSameReason, type Reason, reasonSchema } from "../reasons/reasons.ts";
 
 const timeSchema = z.strictObject({ at: z.iso.datetime({ offset: true }), hash: z.string() });
+const earlierResultSchema = z.strictObject({
+  hash: z.string(),
+  grader: z.string(),
+  release: z.string().optional(),
+  /** The work's first grader is one whose editions don't record their requirements. */
+  predatesEditions: z.boolean().optional(),
+  /** The hash of the grader that replaced it. Without one, the lower grade has been published already. */
+  replacedBy: z.string().optional(),
+  /** The instructor's choice, if any. See `stillCounts`. */
+  isKept: z.boolean().optional(),
+});
 const noteSchema = z.strictObject({
   student: z.string(),
   task: z.string(),
@@ -23,19 +34,9 @@ const noteSchema = z.strictObject({
   /** The same change as a code with data. It counts only while there is a `change`. */
   changeReason: reasonSchema.optional(),
   /** The result that was published before the grader changed, by the hashes of the work and of that grader. */
-  earlierResult: z
-    .strictObject({
-      hash: z.string(),
-      grader: z.string(),
-      release: z.string().optional(),
-      /** The work's first grader is one whose editions don't record their requirements. */
-      predatesEditions: z.boolean().optional(),
-      /** The hash of the grader that replaced it. Without one, the lower grade has been published already. */
-      replacedBy: z.string().optional(),
-      /** The instructor's choice, if any. See `stillCounts`. */
-      isKept: z.boolean().optional(),
-    })
-    .optional(),
+  earlierResult: earlierResultSchema.optional(),
+  /** The same for all attempts, in case another one counts again. `earlierResult` overrides the entry for its own. */
+  otherResults: z.array(earlierResultSchema).optional(),
   /** Reasons to look at the grade that the instructor has accepted. */
   acceptedReasons: z.array(reasonSchema).optional(),
   /** Like `acceptedReasons`, but each as a sentence, which `migrations/former-reasons.ts` recognizes. */
@@ -50,7 +51,7 @@ const notesSchema = z.strictObject({
 
 /** The note on one student's grade for one task. */
 export type Note = z.infer<typeof noteSchema>;
-export type EarlierResult = NonNullable<Note["earlierResult"]>;
+export type EarlierResult = z.infer<typeof earlierResultSchema>;
 
 /** Whether an earlier result counts where it beats the current grader's. It does until the instructor gives it up. */
 export function stillCounts({ isKept, replacedBy }: EarlierResult): boolean {

@@ -1,12 +1,11 @@
 /** `review`: opens an exercise's solutions, or one student's submission next to the reference. */
 import { createHash } from "node:crypto";
-import { existsSync, realpathSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, realpathSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { CollectedSubmission, Sheet, SheetRequest } from "@workbook/classroom/internal";
 import { root } from "@workbook/course/internal/installation";
 import { findExercises } from "@workbook/grading";
-import { stateFolder } from "@workbook/grading/course";
 import { Command } from "commander";
 import { openUrl, print } from "../../output/print.ts";
 import { abortOnSignal } from "../../processes/shutdown.ts";
@@ -27,7 +26,7 @@ export function reviewCommand(): Command {
 }
 
 async function review(number: string, dir: string | undefined, options: ReviewOptions): Promise<void> {
-  const { loadSolutionsPage, saveFile } = await import("@workbook/classroom/internal");
+  const { loadSolutionsPage, reviewFolder, saveFile } = await import("@workbook/classroom/internal");
   const [task = ""] = findExercises(root, [number]);
   if (dir !== undefined && !existsSync(dir)) throw new Error(`there is no ${dir}; pass a student's folder or archive`);
   if (dir === undefined && options.questions)
@@ -39,8 +38,14 @@ async function review(number: string, dir: string | undefined, options: ReviewOp
   const page = work ? await gradeWork(task, work, options) : await loadSolutionsPage(root, task);
   if (page === undefined) return;
 
-  const file = join(stateFolder(root), "review", `${task}${work ? `-${namePage(work)}` : ""}.html`);
+  // The folder comes first, so that a student's work is at no time open to the computer's other users.
+  const folder = reviewFolder(root);
+  mkdirSync(folder, { recursive: true });
+  chmodSync(folder, 0o700);
+  const file = join(folder, `${task}${work ? `-${namePage(work)}` : ""}.html`);
   saveFile(file, page);
+  chmodSync(file, 0o600);
+
   if (process.stdout.isTTY) await openUrl(pathToFileURL(file).href);
   else print(`${pathToFileURL(file)}\n`);
 }
