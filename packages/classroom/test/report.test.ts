@@ -65,11 +65,11 @@ test("after a resubmission, the page says so, and doesn't show the new code with
 test("a comment reaches every student in a cluster, and can be removed", () => {
   const { dir, text } = report();
   const [, name = ""] = /<section id="(\w+)">/.exec(text("index.html")) ?? [];
-  expect(commentOn(dir, name, "Think of <repeats>.")).toBe(1);
+  expect(commentOn(dir, name, "Think of <repeats>.")).toEqual({ students: 1, earlier: [] });
   writeReport(root, dir);
   for (const path of ["index.html", "students/ann.html"]) expect(text(path)).toContain("Think of &lt;repeats&gt;.");
   // The page says "cluster" before the name.
-  expect(commentOn(dir, `cluster ${name}`, "Think again.")).toBe(1);
+  expect(commentOn(dir, `cluster ${name}`, "Think again.")).toEqual({ students: 1, earlier: ["Think of <repeats>."] });
   commentOn(dir, name, "");
   writeReport(root, dir);
   expect(text("students/ann.html")).not.toContain("Think of");

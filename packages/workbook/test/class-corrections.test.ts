@@ -44,6 +44,37 @@ test.each(["10", ""])("an edit to %j on the platform is listed, also when it's m
   }
 });
 
+test("a comment or a reason that is replaced or removed is quoted", async () => {
+  const { dir } = await gradedCourse();
+  const tell = async (...words: string[]) => (await type(dir, "--student", "Ann Lee", ...words)).err;
+
+  expect(await tell("--comment", "See me.", "--points", "15/20", "--reason", "ill")).toBe("");
+  expect(await tell("--comment", "See me.", "--points", "16/20", "--reason", "ill")).toBe("");
+  expect(await tell("--comment", ":)", "--points", "17/20", "--reason", "oral check")).toBe(
+    'replaced the earlier reason: "ill"\nreplaced the earlier comment: "See me."\n',
+  );
+  expect(await tell("--comment", "", "--points", "")).toBe(
+    'removed the earlier reason: "oral check"\nremoved the earlier comment: ":)"\n',
+  );
+});
+
+test("a placeholder is refused as a comment and as a reason", async () => {
+  const { dir, read } = await gradedCourse();
+  const before = read("notes.json");
+  const commands = [
+    ["--student", "501", "--comment"],
+    ["--cluster", "2edede54", "--comment"],
+    ["--student", "501", "--points", "15/20", "--reason"],
+  ];
+
+  for (const text of ["…", "...", " . . . ", '"…"', "TEXT", "<reason>"])
+    for (const words of commands)
+      expect((await inThisProcess("class", dir, ...words, text)).err).toContain(
+        `${words.at(-1)} "${text}" is a placeholder`,
+      );
+  expect(read("notes.json")).toBe(before);
+});
+
 test("a file's second owner is told of the first, who can lose it and get it back", async () => {
   const { dir, downloads, download } = await gradedCourse();
   download(15, { "fix.zip": await zip(code(90), 9) });

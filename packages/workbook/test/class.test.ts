@@ -153,7 +153,9 @@ it("a comment on a cluster is taken back by an empty string, not by a forgotten 
   expect((await say("--comment", "Think.")).out).toContain("comment saved for 1 student\n");
   expect(await say()).toMatchObject({ code: 1, err: expect.stringContaining("--cluster needs --comment TEXT") });
   expect(read(comments)).toEqual({ [name]: "Think." });
-  expect((await say("--comment", "")).out).toContain("comment removed for 1 student\n");
+  expect((await say("--comment", "")).out).toContain(
+    'comment removed for 1 student\nremoved the earlier comment: "Think."\n',
+  );
   expect(read(comments)).toEqual({});
 });
 

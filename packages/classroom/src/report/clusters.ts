@@ -82,10 +82,10 @@ function listFailures(records: readonly RequirementRecord[] = []) {
  * Stores a comment for a cluster. An empty text removes the comment.
  *
  * @param clusterName the cluster's name in the report, or several names with commas between them
- * @returns the number of students in the cluster
+ * @returns the number of students in the clusters, and the comments that those had
  * @throws Error when there is no such cluster
  */
-export function commentOn(dir: string, clusterName: string, text: string): number {
+export function commentOn(dir: string, clusterName: string, text: string) {
   // The report says "cluster 2edede54", so an instructor may copy both words.
   const names = clusterName
     .trim()
@@ -108,7 +108,10 @@ export function commentOn(dir: string, clusterName: string, text: string): numbe
 
   for (const { name } of matches) changes[name] = text;
   changeComments(folder, changes);
-  return new Set(matches.flatMap(({ students }) => students)).size;
+  return {
+    students: new Set(matches.flatMap(({ students }) => students)).size,
+    earlier: [...new Set(matches.flatMap(({ comment }) => comment ?? []))],
+  };
 }
 
 /**

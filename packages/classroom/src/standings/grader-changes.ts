@@ -32,7 +32,9 @@ export function rememberEarlierResults(published: Gradebook, current: ClassData)
     const latestHash = current.submissionOf(student, task)?.hash;
     const wasRecollected =
       latestHash !== origin.hash && earlierResult?.grader === origin.grader && earlierResult.hash === latestHash;
-    if (wasRecollected) return [];
+    const canCount = (hash?: string) => listEligible(old, current).some((attempt) => attempt.hash === hash);
+    const countsAgain = canCount(earlierResult?.hash) && !canCount(origin.hash);
+    if (wasRecollected || countsAgain) return [];
 
     const remembered = earlierResult?.hash === origin.hash ? earlierResult : undefined;
     const isSameResult = remembered?.grader === origin.grader;
@@ -43,6 +45,11 @@ export function rememberEarlierResults(published: Gradebook, current: ClassData)
     const predatesEditions = release === undefined || remembered?.predatesEditions;
     return { student, task, earlierResult: { ...origin, release, predatesEditions, replacedBy } };
   });
+}
+
+function listEligible({ student, task }: Grade, data: ClassData): CollectedSubmission[] {
+  const submission = data.submissionOf(student, task);
+  return submission ? eligibleAttempts(submission, settingsFor(data.settings, student)) : [];
 }
 
 /** Whether the previous update lowered a grade and the instructor hasn't accepted that. A new note would hide it. */
@@ -94,9 +101,8 @@ export function findFall(grade: Grade, data: ClassData): Fall | undefined {
   const earlier = data.noteFor(student, task)?.earlierResult;
   if (!earlier || grade.override || !data.tasks.includes(task)) return undefined;
 
-  const { submission, records, gap } = getStanding(data, student, task);
-  const attempts = submission ? eligibleAttempts(submission, settingsFor(data.settings, student)) : [];
-  const attempt = attempts.find(({ hash }) => hash === earlier.hash);
+  const { records, gap } = getStanding(data, student, task);
+  const attempt = listEligible(grade, data).find(({ hash }) => hash === earlier.hash);
   const result = readEarlierResult(grade, data);
   if (!attempt || !result) return undefined;
 

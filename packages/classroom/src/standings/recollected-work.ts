@@ -10,9 +10,10 @@ import { graderHash } from "../grade/grader-hash.ts";
 import { createLookup, listAttempts } from "../grade/make-gradebook.ts";
 import { Results, resultKey } from "../grade/results.ts";
 import { type Note, readNotes, updateNotes } from "../records/notes.ts";
+import { recallEarlierAttempts } from "./earlier-attempts.ts";
 import { findOrigin } from "./grader-changes.ts";
 
-/** Call this before collecting, and the returned function afterwards. */
+/** Call this before collecting, and the returned function before grading. */
 export function watchPublishedWork(root: string, folder: ClassFolder): () => void {
   if (!existsSync(folder.gradebook) || !existsSync(folder.collected)) return () => {};
 
@@ -46,6 +47,7 @@ export function watchPublishedWork(root: string, folder: ClassFolder): () => voi
       return { student, task, earlierResult: { ...remembered, ...origin, hash } };
     });
     updateNotes(folder, notes);
+    recallEarlierAttempts(root, folder, published, workBefore);
   };
 }
 

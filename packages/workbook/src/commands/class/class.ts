@@ -15,7 +15,13 @@ import { dim, yellow } from "../../output/colours.ts";
 import { setStatusLine } from "../../output/print.ts";
 import { type Change, changeClass } from "./change.ts";
 import type { KeepOptions } from "./changed-grader.ts";
-import { acceptGrades, commentOnCluster, recordStudentChanges, type StudentOptions } from "./decisions.ts";
+import {
+  acceptGrades,
+  commentOnCluster,
+  giveUpOtherResults,
+  recordStudentChanges,
+  type StudentOptions,
+} from "./decisions.ts";
 import { addFormatOptions, type FormatOptions, toFormats, writeFormats } from "./formats.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grading.ts";
 import {
@@ -86,6 +92,8 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
   await requireClass(folder, dir);
   requireOneScope(command);
   requireCompleteOptions(options, paths);
+  requireOwnWords("--comment", options.comment);
+  requireOwnWords("--reason", options.reason);
   const formats = await toFormats(options.format ?? (options.excel ? ["grades"] : []));
   const files = await expandDownloads(paths);
 
@@ -101,8 +109,8 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
     const messages: string[] = [];
     const withdrawnFrom = options.withdraw ? await withdraw(folder, options, messages) : undefined;
     imported = await importFiles(folder, files, options, (text) => messages.push(text));
-    rememberResults();
     const decided = await recordDecisions(folder, options, (text) => messages.push(text));
+    rememberResults();
     createPrinter(options)(messages.join(""));
 
     const change = await revise(folder, imported, options);
@@ -156,13 +164,25 @@ function requireCompleteOptions(options: Options, paths: readonly string[]): voi
   if (needsStudent && !hasStudent) throw new Error("--comment and --handed-in need --student NAME");
   if (options.withdraw && !hasStudent) throw new Error("--withdraw needs --student NAME");
   if (points !== undefined && (!hasStudent || lacksReason))
-    throw new Error('--points needs --student NAME and --reason "…"; the student can read the reason');
+    throw new Error("--points needs --student NAME and --reason TEXT; the student can read the reason");
   if (reason !== undefined && points === undefined)
     throw new Error("--reason needs --points; for a remark that changes no grade, use --comment");
   if (hasStudent && !hasStudentOption(options) && paths.length === 0)
     throw new Error(
       "--student needs --due DATE for an extension, or --points, --comment, --handed-in, --accept or a FILE",
     );
+}
+
+/** Rejects what is left if a command is copied from the report or the help, and not filled in. */
+function requireOwnWords(flag: string, text: string | undefined): void {
+  if (!text) return;
+
+  // An emoji or a smiley says something, but dots, dashes and question marks alone don't.
+  const words = text.replace(/^[\s"'“”‘’<>[\]{}()]+|[\s"'“”‘’<>[\]{}()]+$/g, "");
+  const isPlaceholder =
+    /^[\s.…⋯?_\p{Pd}]*$/u.test(words) || ["TEXT", "COMMENT", "REASON", "TODO"].includes(words.toUpperCase());
+  if (isPlaceholder)
+    throw new Error(`${flag} "${text}" is a placeholder, so nothing was changed; write what the student should read`);
 }
 
 function hasStudentOption({ due, points, comment, handedIn, accept, keepGrades, withdraw }: Options): boolean {
@@ -283,11 +303,12 @@ async function recordDecisions(folder: ClassFolder, options: Options, print: Pri
   }
 
   if (cluster !== undefined) print(await commentOnCluster(folder.dir, cluster, comment ?? ""));
-  return student === undefined ? undefined : recordStudentChanges(folder, student, options);
+  return student === undefined ? undefined : recordStudentChanges(folder, student, options, print);
 }
 
 /** Grades what is new. Returns nothing before the first submissions, and if interrupted. */
 async function revise(folder: ClassFolder, imported: ImportResult, options: Options): Promise<Change | undefined> {
+  const { readClass } = await import("@workbook/classroom");
   const print = createPrinter(options);
   if (!existsSync(folder.collected)) {
     print("The class is ready. After the deadline, download all submissions and pass that file to this command.\n");
@@ -298,6 +319,8 @@ async function revise(folder: ClassFolder, imported: ImportResult, options: Opti
   if (!graded) return undefined;
 
   const { gradebook, published, changes } = graded;
+  if (options.keepGrades === false) await giveUpOtherResults(readClass(folder.dir, gradebook), options);
+
   const removedGrades = changes.filter(({ after }) => !after);
   if (removedGrades.length > 0) print(differencesText(removedGrades));
 

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { userInfo } from "node:os";
 import type { ClassData, ClassFolder, Grade, Override } from "@workbook/classroom";
 import { plural } from "@workbook/harness/internal";
+import { formatLines, type Print } from "./messages.ts";
 import { resolveTask } from "./settings.ts";
 
 function matches(key: Pick<Grade, "student" | "task">) {
@@ -15,6 +16,7 @@ async function recordOverride(
   folder: ClassFolder,
   { student, task, reason }: Pick<Override, "student" | "task" | "reason">,
   points: string | undefined,
+  print: Print,
 ): Promise<void> {
   const { addOverride, findTombstones, logDecision, readOverrides, timeAfter, updateNotes } = await import(
     "@workbook/classroom/internal"
@@ -22,6 +24,9 @@ async function recordOverride(
   const share = points === undefined ? null : await parsePoints(points, await readWorth(task, folder));
   const earlier = readOverrides(folder.overrides).filter(matches({ student, task }));
   const at = timeAfter([...earlier, ...findTombstones(folder, student)]);
+
+  const last = earlier.at(-1);
+  if (last && last.points !== null) print(replacementText("reason", last.reason, share === null ? "" : reason));
 
   addOverride(folder.overrides, { at, by: userInfo().username, student, task, points: share, reason });
   logDecision(folder, { student, task, kind: "points", value: points ?? "" });
@@ -34,7 +39,12 @@ export type StudentOptions = Partial<
 >;
 
 /** Records `--points`, `--handed-in` and `--comment`. Returns the grade that the options have decided on, if any. */
-export async function recordStudentChanges(folder: ClassFolder, studentQuery: string, options: StudentOptions) {
+export async function recordStudentChanges(
+  folder: ClassFolder,
+  studentQuery: string,
+  options: StudentOptions,
+  print: Print,
+) {
   const { logDecision, parseClassTime, readSubmissions, updateNotes, withManualTime } = await import(
     "@workbook/classroom/internal"
   );
@@ -51,13 +61,14 @@ export async function recordStudentChanges(folder: ClassFolder, studentQuery: st
   const time = handedIn && parseClassTime(handedIn, settings);
 
   if (points !== undefined)
-    await recordOverride(folder, { ...key, reason: reason?.trim() || "taken back" }, points || undefined);
+    await recordOverride(folder, { ...key, reason: reason?.trim() || "taken back" }, points || undefined, print);
   if (time !== undefined) {
     const { handedIn, otherTimes } = withManualTime(noteFor(key.student, task) ?? key, hash, time);
     updateNotes(folder, [{ ...key, handedIn, otherTimes }]);
     logDecision(folder, { ...key, kind: "handed-in", value: time, hash });
   }
   if (comment !== undefined) {
+    print(replacementText("comment", noteFor(key.student, task)?.comment, comment));
     updateNotes(folder, [{ ...key, comment }]);
     logDecision(folder, { ...key, kind: "comment", value: comment });
   }
@@ -88,6 +99,19 @@ export async function acceptGrades(folder: ClassFolder, options: StudentOptions)
   // Only its name can say which task unmatched work is for.
   const isMeant = (source: string) => !taskFilter || data.tasks.length === 1 || source.includes(taskFilter);
   if (!id) acceptUnmatched(folder, sources.filter(isMeant));
+}
+
+/** `--no-keep-grades` also covers the attempts that don't count now. */
+export async function giveUpOtherResults(data: ClassData, options: StudentOptions): Promise<void> {
+  const { classFolder, updateNotes } = await import("@workbook/classroom/internal");
+  const { isMeant } = await findGradeFilter(data, options);
+  const grades = data.gradebook.grades.filter(
+    (one) => isMeant(one) && data.noteFor(one.student, one.task)?.otherResults,
+  );
+  updateNotes(
+    classFolder(data.dir),
+    grades.map(({ student, task }) => ({ student, task, otherResults: undefined })),
+  );
 }
 
 /** The grades that `--student` and `--task` choose; without either, all of them. */
@@ -133,6 +157,13 @@ async function parsePoints(points: string, worth: number): Promise<number> {
 /** Records a comment for all students in a cluster of failures, and returns the confirmation. */
 export async function commentOnCluster(dir: string, cluster: string, text: string): Promise<string> {
   const { commentOn } = await import("@workbook/classroom");
-  const count = commentOn(dir, cluster, text);
-  return `comment ${text === "" ? "removed" : "saved"} for ${plural(count, "student")}\n`;
+  const { students, earlier } = commentOn(dir, cluster, text);
+  const losses = earlier.map((old) => replacementText("comment", old, text));
+  return `comment ${text === "" ? "removed" : "saved"} for ${plural(students, "student")}\n${losses.join("")}`;
+}
+
+/** Quotes a text that the instructor is about to lose. */
+function replacementText(what: "comment" | "reason", old: string | undefined, text: string): string {
+  if (!old || old === text) return "";
+  return formatLines(`${text === "" ? "removed" : "replaced"} the earlier ${what}: "${old}"`);
 }
