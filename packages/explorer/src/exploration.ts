@@ -31,6 +31,8 @@ export interface Bound {
   readonly isStrict?: boolean;
   /** Executions of protocol code, excluding audits: one for each new pair of local state and input. */
   readonly executions?: number;
+  /** The timeouts in a run that aren't early. A search that leaves out some can only refute invariants. @internal */
+  readonly timeouts?: number;
 }
 
 /** Counts that a running search reports. */

@@ -239,6 +239,7 @@ class Attempt {
       inFlightCap: this.cluster.inFlightCap,
       states: options.bound?.states ?? defaultStates,
       isStrict: options.bound?.isStrict,
+      maxQuietTimeouts: options.bound?.timeouts,
       keepsGraph: this.checksLiveness,
       onMove: options.watchMoves?.(system),
       checkIn: progressReporter(options, system.effort),

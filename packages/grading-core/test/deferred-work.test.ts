@@ -97,13 +97,12 @@ describe("a goal that needs a poll while a message is in flight", () => {
   const inquiry = defineCluster("inquiry", ({ works }: { readonly works: boolean }) => ({
     nodes: {
       worker: (ctx: Context) => ({
-        hasWorked: false,
         onStart: () => ctx.setTimer("poll", 50),
         onTimer() {
-          this.hasWorked = works;
+          if (works) ctx.log.force("done");
         },
         onInquiry() {
-          if (this.hasWorked) ctx.decide("abort");
+          if (ctx.log.records.length > 0) ctx.decide("abort");
         },
       }),
       client: (ctx: Context) => ({ onStart: () => ctx.send("worker", { type: "inquiry" }) }),

@@ -18,31 +18,46 @@ type Params = {
   readonly waits?: boolean;
 };
 
-const chat = defineCluster("chat", ({ burst, third, waits }: Params) => ({
+class Receiver {
+  copies = 0;
+  readonly ctx: Context;
+  readonly params: Params;
+
+  constructor(ctx: Context, params: Params) {
+    this.ctx = ctx;
+    this.params = params;
+  }
+
+  onHello() {
+    if (++this.copies !== 3 || !this.params.third) return;
+    if (this.params.waits) this.ctx.setTimer("wait", 10);
+    else this.onTimer();
+  }
+
+  onTimer() {
+    if (this.params.third === "aborts") this.ctx.decide("abort");
+    else this.onMore();
+  }
+
+  onMore() {
+    this.ctx.send("sender", { type: "more" });
+  }
+
+  onNoise() {}
+}
+
+const chat = defineCluster("chat", (params: Params) => ({
   nodes: {
     sender: (ctx: Context) => ({
       onStart() {
-        for (let copy = 0; copy < burst; copy++) ctx.send("receiver", { type: "hello" });
+        for (let copy = 0; copy < params.burst; copy++) ctx.send("receiver", { type: "hello" });
       },
       onMore() {
         ctx.send("receiver", { type: "more" });
-        ctx.send("receiver", { type: third === "floods" ? "more" : "noise" });
+        ctx.send("receiver", { type: params.third === "floods" ? "more" : "noise" });
       },
     }),
-    receiver: (ctx: Context) => ({
-      copies: 0,
-      onHello() {
-        if (++this.copies !== 3 || !third) return;
-        if (waits) ctx.setTimer("wait", 10);
-        else this.onTimer();
-      },
-      onTimer() {
-        if (third === "aborts") ctx.decide("abort");
-        else ctx.send("sender", { type: "more" });
-      },
-      onMore: () => ctx.send("sender", { type: "more" }),
-      onNoise() {},
-    }),
+    receiver: (ctx) => new Receiver(ctx, params),
   },
   inFlightCap: 4,
 }));
@@ -100,14 +115,16 @@ it("the random runs fail a flood that the search never gets to", async () => {
   const late = defineCluster("late", () => ({
     nodes: {
       node: (ctx: Context) => ({
-        timeouts: 0,
         onStart: () => ctx.setTimer("retry", 10),
         onTimer() {
-          if (++this.timeouts < 10) this.onStart();
-          else this.onMore();
-          ctx.emit("retry");
+          ctx.log.force("timeout");
+          if (ctx.log.records.length < 10) ctx.setTimer("retry", 10);
+          else ctx.send("node", { type: "more" });
         },
-        onMore: () => [1, 2].forEach(() => void ctx.send("node", { type: "more" })),
+        onMore() {
+          ctx.send("node", { type: "more" });
+          ctx.send("node", { type: "more" });
+        },
       }),
     },
     inFlightCap: 4,

@@ -159,10 +159,9 @@ it("a workload that can't exceed the code's number leaves the budget to one that
   const counter = defineCluster("counter", ({ size, events }: { size: number; events: number }) => ({
     nodes: {
       node: (ctx: Context) => ({
-        left: events,
-        onStart: () => (size > 1_000 ? ctx.decide("abort") : ctx.setTimer("next", 1)),
-        onTimer() {
-          if (--this.left > 0) this.onStart();
+        async onStart() {
+          if (size > 1_000) ctx.decide("abort");
+          for (let event = 0; event < events; event++) await ctx.sleep(1);
         },
       }),
     },

@@ -16,8 +16,9 @@ it("a timer ends no sooner than its delay, even without a runner's clock", () =>
   }
 });
 
-it("work that is put off by 0 ms is done in order", () => {
+it("work that two steps put off by 0 ms is done in their order", () => {
   const local = applyEffects(new LocalState(0, []), { kind: "sleep", sleep: 1, ms: 0 });
+  local.receive({ kind: "deliver", from: "client", message: { type: "request" } });
   applyEffects(local, { kind: "sleep", sleep: 0, ms: 0 });
   expect(local.expirable().map(({ input }) => input)).toEqual([{ kind: "wake", sleep: 1 }]);
 });

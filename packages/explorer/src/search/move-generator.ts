@@ -300,7 +300,7 @@ export class MoveGenerator {
    */
   private slotOfTimers(process: number, isQuiet: boolean): number {
     const { budgets, writer } = this;
-    if (isQuiet && (this.isForgetless || this.messageCount === 0)) return unbounded;
+    if (isQuiet && (this.isForgetless || this.messageCount === 0)) return writer.availableSlot(budgets.quietTimeouts);
 
     let slot = budgets.overdueTimers(process);
     if (slot !== noBudget && this.countPaused() > 0) slot = isQuiet ? budgets.pauseTimeouts : noBudget;

@@ -32,6 +32,8 @@ interface SearchOptions {
   readonly states: number;
   /** True to stop at the bound, even in the middle of a layer. Such a search can't resume. */
   readonly isStrict?: boolean | undefined;
+  /** The number of timers in a run that may expire while nothing is under way. Default: any. */
+  readonly maxQuietTimeouts?: number | undefined;
   /** True to keep transitions, which the liveness checks need. */
   readonly keepsGraph: boolean;
   /** The symmetry reduction: states that differ only by a permutation of processes count as one. */
@@ -84,12 +86,8 @@ export class Search {
   constructor(system: System, options: SearchOptions) {
     const { monitors, conditions, inFlightCap, symmetry, keepsGraph, spentFilter } = options;
     const names = system.initial.map((_, process) => system.name(process));
-    const budgets = new Budgets(
-      conditions.faults,
-      names,
-      conditions.maxTimeoutsPerPause,
-      conditions.refundsStaleTimers,
-    );
+    const { faults, maxTimeoutsPerPause, refundsStaleTimers } = conditions;
+    const budgets = new Budgets(faults, names, maxTimeoutsPerPause, refundsStaleTimers, options.maxQuietTimeouts);
     const layout = computeLayout(system, budgets, monitors.instances.length);
 
     this.system = system;

@@ -74,6 +74,8 @@ export class Budgets {
   declare readonly duplicates: SlotOf;
   declare readonly timeouts: SlotOf;
   declare readonly partitions: number;
+  /** The slot that counts the timers that may still expire while nothing is under way. */
+  declare readonly quietTimeouts: number;
   /** The slot that counts the timers that may still expire during a pause. Each pause refills it. */
   declare readonly pauseTimeouts: number;
   /** One slot per node, which counts the timers that its pause has made overdue. */
@@ -83,7 +85,13 @@ export class Budgets {
   declare private readonly faults: Faults;
   declare private readonly slots: ReadonlyMap<BudgetName, SlotOf>;
 
-  constructor(faults: Faults, nodes: readonly NodeId[], maxTimeoutsPerPause = Infinity, hasRefunds = false) {
+  constructor(
+    faults: Faults,
+    nodes: readonly NodeId[],
+    maxTimeoutsPerPause = Infinity,
+    hasRefunds = false,
+    maxQuietTimeouts = Infinity,
+  ) {
     this.faults = faults;
     this.slots = new Map(budgetNames.map((name) => [name, this.allocate(name, nodes)]));
     this.free = slotLookup([], nodes.length, unbounded);
@@ -94,6 +102,7 @@ export class Budgets {
     this.timeouts = this.of("timeouts");
     this.partitions = this.of("partitions")(0);
 
+    this.quietTimeouts = this.allocateSlot(maxQuietTimeouts, 0);
     this.pauseTimeouts = mayPause(faults) ? this.allocateSlot(maxTimeoutsPerPause, 0) : noBudget;
     this.refunds = hasRefunds ? nodes.map(() => this.add(Refund.none, 0)) : undefined;
     this.overdueTimers = this.allocateOverdueTimers(nodes);

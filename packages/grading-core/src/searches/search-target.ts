@@ -19,6 +19,7 @@ import { describeSlip } from "../records/slip-text.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 import type { Depth } from "../settings.ts";
 import { testRandomly, type UnfinishedSearch } from "../unbounded/fallback-testing.ts";
+import { searchFewTimeouts } from "../unbounded/few-timeouts-search.ts";
 import { findGrowth } from "../unbounded/growth.ts";
 import { searchWithoutSleeps } from "../unbounded/sleepless-search.ts";
 import { checkerLimits } from "./checker-limits.ts";
@@ -110,7 +111,7 @@ async function exploreOrTest(
   if (!hasFallback) return result;
 
   showProgress("the search can't finish, so the checker is trying long random runs");
-  return testInstead(context, { ...stated, result, code }, options);
+  return testInstead(context, { ...stated, result, code }, joinedOptions);
 }
 
 /** Tests the code of a search that has proved nothing, and says what makes it slow. */
@@ -120,7 +121,7 @@ async function testInstead(
   options: ExploreOptions,
 ): Promise<Exploration> {
   const { budget, widening } = log;
-  const { cluster, result, code } = search;
+  const { cluster, result, code, executor } = search;
   const [piledSleeps] = result.outcome === "bounded" ? widening.piledSleeps.values() : [];
   const history = piledSleeps ?? widening.history ?? result.longest;
   const growth = history && findGrowth(history, code, widening.isEndless ? "pumped" : "searched");
@@ -135,10 +136,16 @@ async function testInstead(
     earlierSearches: log.searches,
     signal,
   });
-  if (!piledSleeps || !tested.tested) return tested;
+  if (!tested.tested || result.outcome !== "bounded" || !history) return tested;
 
   const sleepers = new Set(widening.piledSleeps.keys());
-  return (await searchWithoutSleeps(budget.for("sleepless"), cluster, options, sleepers)) ?? tested;
+  const plainOptions = { ...options, countdowns: undefined };
+  const sleepless =
+    piledSleeps && (await searchWithoutSleeps(budget.for("sleepless"), cluster, plainOptions, sleepers));
+  if (sleepless || !growth) return sleepless ?? tested;
+
+  const sweeps = result.hasCountdowns === true && history.steps.some(({ readsClock }) => readsClock);
+  return (await searchFewTimeouts(budget.for("fewTimeouts"), cluster, { ...options, executor }, { sweeps })) ?? tested;
 }
 
 type BoundOptions = Pick<ExploreOptions, "bound">;

@@ -49,7 +49,7 @@ type GoalCheck = () => PropertyFailure | undefined;
 /** The chance of a fault in each step of the first phase, by seed. */
 const faultRates = [0, 0.1, 0.3];
 /** The ticks that a run's early timeouts get for free. Only some runs get many, since a heartbeat uses up all. */
-const freeTicks = { usual: 64, long: 1_200, longEvery: 12 };
+const freeTicks = { usual: 256, long: 1_200, longEvery: 12 };
 /** How many steps a run continues after all goals are reached, to expose late violations. */
 const graceSteps = 40;
 /** A stall is identified by its last few timeouts, by which time it has settled into a cycle. */

@@ -36,6 +36,14 @@ const maxHeldMessages = 8;
 /** Running timers make a step slower, so this many are charged as one more step. */
 const timersPerStep = 8;
 
+/** A tick of a countdown is cheap, because no choices have to be listed for it. */
+const workPerTick = 0.25;
+
+interface StepOptions {
+  readonly crashAt?: ((limit: number) => number) | undefined;
+  readonly work?: number;
+}
+
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */
 export class RandomWalk {
   readonly model: ClusterModel;
@@ -85,14 +93,14 @@ export class RandomWalk {
    */
   async take(choice: Choice, crashAt?: (limit: number) => number): Promise<void> {
     const location = locateChoice(this.model, choice);
-    let tick = await this.step(choice, crashAt);
+    let tick = await this.step(choice, { crashAt });
     this.budgets.spend(this.choices.at(-1)!, location);
     if (!("early" in choice && choice.early)) return;
 
     for (; tick && this.freeTicks > 0 && !this.checker.violation; this.freeTicks--) {
       const next = this.findNextTick(choice.node, tick);
       if (!next) return;
-      tick = await this.step(next);
+      tick = await this.step(next, { work: workPerTick });
     }
   }
 
@@ -106,7 +114,7 @@ export class RandomWalk {
   }
 
   /** Returns the effect that sets the next timer, if the step is a tick. */
-  private async step(choice: Choice, crashAt?: (limit: number) => number): Promise<Effect | undefined> {
+  private async step(choice: Choice, { crashAt, work = 1 }: StepOptions): Promise<Effect | undefined> {
     const location = locateChoice(this.model, choice);
     const turn = makeChoice(this.model, choice);
     let recordedChoice = choice;
@@ -136,7 +144,7 @@ export class RandomWalk {
     }
 
     this.choices.push(recordedChoice);
-    this.work += 1 + sum(this.model.nodes, ({ local }) => Math.floor(local.timers.length / timersPerStep));
+    this.work += work + sum(this.model.nodes, ({ local }) => Math.floor(local.timers.length / timersPerStep));
     return tick;
   }
 }

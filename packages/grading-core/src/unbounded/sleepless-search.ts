@@ -2,10 +2,11 @@
  * Sleeps that pile up stop a search long before it gets to a deep bug. They're often only watchdogs, so this searches
  * again as if they never ended. That's a guess, so a violation counts only if the real nodes repeat it.
  */
-import { checkRun, type Exploration, type ExploreOptions } from "@workbook/explorer";
-import { type Cluster, type Executor, playback, type StepResult } from "@workbook/harness";
+import type { Exploration, ExploreOptions } from "@workbook/explorer";
+import type { Cluster, Executor, StepResult } from "@workbook/harness";
 import { readClassName } from "@workbook/harness/internal";
-import { exploreWithin, type WorkBudget, withoutExtraStates } from "../searches/work-budget.ts";
+import { type WorkBudget, withoutExtraStates } from "../searches/work-budget.ts";
+import { confirmViolation, searchInvariants } from "./guessed-search.ts";
 
 /**
  * Returns a search that has found a violation of an invariant, if there is one.
@@ -18,23 +19,10 @@ export async function searchWithoutSleeps(
   options: ExploreOptions,
   classNames: ReadonlySet<string>,
 ): Promise<Exploration | undefined> {
-  // A goal may depend on a sleep, so only the invariants are checked.
-  const { sometimes, possible, eventually, nonBlocking, mayBlock, ...safety } = options;
   const executor = hideSleeps(options.executor, classNames);
-  const startWork = budget.searched;
   const bound = withoutExtraStates(options.bound);
-  const result = await exploreWithin(budget, cluster, { ...safety, executor, bound }, {});
-  if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
-  if (!result.violation) return undefined;
-
-  const { choices } = result.violation;
-  const verdict = await checkRun(cluster, safety, { choices, judgesEnd: false });
-  const isRepeated = typeof verdict === "object" && verdict.step === choices.length - 1;
-  if (!isRepeated) return undefined;
-
-  const trace = await playback({ ...safety, cluster }, choices, verdict);
-  const { property, sentence } = verdict;
-  return { ...result, notes: [], violation: { ...result.violation, property, sentence, trace } };
+  const result = await searchInvariants(budget, cluster, { ...options, executor, bound });
+  return result && confirmViolation(cluster, options, result, result.violation.choices);
 }
 
 /** An executor for which these nodes start no sleeps, and have no state but their fields. */
