@@ -53,6 +53,8 @@ it.each([
   { id: "22-design-a-protocol", combination: "all", requirement: "everything" },
   { id: "10-paxos-commit", combination: "ticks", requirement: "forces-first" },
   { id: "13-saga-orchestration", combination: "ticks", requirement: "dead-letter" },
+  { id: "06-three-phase-commit-protocol", combination: "deadlines", requirement: "sample" },
+  { id: "02-coordinator-recovery", combination: "group-commit", requirement: "AC4" },
 ] as const)("$id passes $requirement with the edits $combination", async ({ id, combination, requirement }) => {
   const edits = planTrials(root, id).combinations[combination];
   const grade = await withEditedCode({ root, id, edits }, (dir) => gradeFolder(root, id, dir, { requirement }));

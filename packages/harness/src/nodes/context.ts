@@ -201,7 +201,7 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
    * When it expires, the harness calls the node's `onTimer` with its name.
    *
    * @param name identifies the timer within this node
-   * @param ms the delay. The timer fires only once.
+   * @param ms the delay. The timer fires only once, and never before this time has passed.
    * @example Abort if the votes take too long
    * ```ts
    * onStart(): void {
@@ -229,7 +229,8 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
   /**
    * Waits for `ms` milliseconds of virtual time.
    *
-   * @param ms the delay, during which the node's other handlers can run
+   * @param ms the delay, during which the node's other handlers can run. A delay of 0 only puts work off, and no
+   * timeout is due before that work is done.
    * @example Pause between attempts
    * ```ts
    * async onStart(): Promise<void> {

@@ -9,7 +9,10 @@ import type { LabelTable } from "./label-table.ts";
 export interface ClusterShape {
   /** A factory for each node. Nodes start, and appear in diagrams, in this order. */
   readonly nodes: Readonly<Record<NodeId, NodeFactory>>;
-  /** The maximum number of messages in flight. Exceeding it is the violation "never stops sending". */
+  /**
+   * The maximum number of messages in flight. Exceeding it is the violation "never stops sending". Only the requirements
+   * of the course's own exercises excuse a burst that ends by itself.
+   */
   readonly inFlightCap: number;
   /** The maximum number of loop iterations and function calls in one step. Default: 200,000. */
   readonly stepLimit?: number;

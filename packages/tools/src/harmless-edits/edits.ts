@@ -83,6 +83,28 @@ function listRetryDelays(node: ts.Node): ts.Node[] {
   return node.getChildren().flatMap(listRetryDelays);
 }
 
+export function listCalls(node: ts.Node): ts.CallExpression[] {
+  return [...(ts.isCallExpression(node) ? [node] : []), ...node.getChildren().flatMap(listCalls)];
+}
+
+/** Turns calls such as `this.ctx.setTimer(…)` into calls of the class's own methods. */
+export function redirectCalls(node: ts.Node, methods: Readonly<Record<string, string>>, insert: Insert): void {
+  for (const [call, method] of Object.entries(methods)) {
+    const calls = listCalls(node).filter(({ expression }) => expression.getText() === `this.ctx.${call}`);
+    for (const { expression } of calls) insert(expression.getStart(), `this.${method}`, expression.getWidth());
+  }
+}
+
+/** The `onTimer` of a class that sets timers, unless it shares them with a base class. */
+export function findOnTimer(node: ts.Node) {
+  const callees = listCalls(node).map(({ expression }) => expression.getText());
+  const hasOwnTimers = callees.includes("this.ctx.setTimer") && !callees.includes("super.onTimer");
+  if (!ts.isClassDeclaration(node) || !hasOwnTimers) return undefined;
+
+  const onTimer = node.members.filter(ts.isMethodDeclaration).find(({ name }) => name.getText() === "onTimer");
+  return onTimer?.body && { parent: node, name: onTimer.name, parameters: onTimer.parameters, body: onTimer.body };
+}
+
 /** Edits each class of a file, or each of its exported functions if it has no class. Every line keeps its number. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
   const insertions = new Map<number, { added: string; end: number }>();

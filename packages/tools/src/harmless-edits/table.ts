@@ -33,6 +33,7 @@ export async function tryHarmlessEdits(numbers: readonly string[], only: RegExp)
     const mutantTrials = [
       { name: `${number} mutants`, edits: combinations.all, mutants },
       { name: `${number} mutants with ticks`, edits: combinations.ticks, mutants: waitingMutants },
+      { name: `${number} mutants with deadlines`, edits: combinations.deadlines, mutants },
     ];
     for (const { name, edits, mutants } of mutantTrials.filter(({ name }) => only.test(name))) {
       const survivors = await listSurvivors({ root, id, edits }, mutants);

@@ -1,17 +1,12 @@
 /** The edit that runs each timer and sleep as several shorter ones, as code does that polls or counts ticks. */
 import ts from "typescript";
-import type { Edit, Insert } from "./edits.ts";
+import { type Edit, findOnTimer, type Insert, listCalls, redirectCalls } from "./edits.ts";
 
 export function ticks(count: number): Edit {
   return ({ node }, insert) => {
-    const calls = listCalls(node);
-    for (const call of calls) splitSleep(call, count, insert);
-    if (ts.isClassDeclaration(node)) splitTimers(node, calls, count, insert);
+    for (const call of listCalls(node)) splitSleep(call, count, insert);
+    splitTimers(node, count, insert);
   };
-}
-
-function listCalls(node: ts.Node): ts.CallExpression[] {
-  return [...(ts.isCallExpression(node) ? [node] : []), ...node.getChildren().flatMap(listCalls)];
 }
 
 /** Turns the statement `await ctx.sleep(ms)` into a loop. */
@@ -25,13 +20,10 @@ function splitSleep(call: ts.CallExpression, count: number, insert: Insert): voi
   insert(delay.getStart(), `wholeMs / ${count}`, delay.getWidth());
 }
 
-/** Makes a class count the ticks of each timer. One that shares its timers with a base class stays as it is. */
-function splitTimers(node: ts.ClassDeclaration, calls: readonly ts.CallExpression[], count: number, insert: Insert) {
-  const findCallees = (text: string) =>
-    calls.map(({ expression }) => expression).filter((callee) => callee.getText() === text);
-  const onTimer = node.members.filter(ts.isMethodDeclaration).find(({ name }) => name.getText() === "onTimer");
-  const starts = findCallees("this.ctx.setTimer");
-  if (!onTimer?.body || starts.length === 0 || findCallees("super.onTimer").length > 0) return;
+/** Makes a class count the ticks of each timer. */
+function splitTimers(node: ts.Node, count: number, insert: Insert): void {
+  const onTimer = findOnTimer(node);
+  if (!onTimer) return;
 
   const members = [
     "countdowns = new Map();",
@@ -39,10 +31,8 @@ function splitTimers(node: ts.ClassDeclaration, calls: readonly ts.CallExpressio
     "stopCountdown(name) { this.countdowns.delete(name); this.ctx.cancelTimer(name); }",
     "countDown(name) { const left = this.countdowns.get(name); if (left && --left.ticks > 0) this.ctx.setTimer(name, left.ms); else this.countdowns.delete(name); return this.countdowns.has(name); }",
   ];
-  insert(node.members.pos, ` ${members.join(" ")}`);
-  for (const callee of starts) insert(callee.getStart(), "this.startCountdown", callee.getWidth());
-  for (const callee of findCallees("this.ctx.cancelTimer"))
-    insert(callee.getStart(), "this.stopCountdown", callee.getWidth());
+  insert(onTimer.parent.members.pos, ` ${members.join(" ")}`);
+  redirectCalls(node, { setTimer: "startCountdown", cancelTimer: "stopCountdown" }, insert);
 
   const [parameter] = onTimer.parameters;
   if (!parameter) insert(onTimer.parameters.pos, "timer");

@@ -6,6 +6,7 @@ import { faultKinds } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
 import { Rng } from "@workbook/simulator";
 import { withTempDir } from "../cli/temp-dir.ts";
+import { deadlines, groupCommit } from "./deferred-work.ts";
 import {
   applyEdits,
   backoff,
@@ -39,6 +40,8 @@ export function planTrials(root: string, id: string) {
     bookkeeping: [statistics, timestamp, journal, backoff],
     all: [truncatedString(length), sizeWarning(limit), statistics, timestamp, journal, backoff],
     ticks: [ticks(rng.oneOf(tickCounts))],
+    deadlines: [deadlines],
+    "group-commit": [groupCommit],
   } satisfies Record<string, Edit[]>;
 
   const waitingMutants = mutants.filter(({ setting }) => setting?.includes(faultKinds.timeouts.noun));
