@@ -6,10 +6,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { writeReport } from "../src/index.ts";
+import { resultKey } from "../src/grade/results.ts";
+import { classFolder, Results, writeReport } from "../src/index.ts";
 import { formatPath } from "../src/report/widgets.ts";
+import { classToExport, past } from "./class-to-export.ts";
 import { classWithBugs } from "./class-with-bugs.ts";
-import { bodyOf } from "./graded-class.ts";
+import { bodyOf, record } from "./graded-class.ts";
 
 const dir = classWithBugs();
 const read = (path: string) => bodyOf(readFileSync(join(dir, "report", path), "utf8")).replaceAll("&#39;", "'");
@@ -35,6 +37,30 @@ test("each chart counts every student once", () => {
     expect.stringMatching(/^Step 1: .*: 2 students$/),
     "Passes everything: 1 student",
   ]);
+});
+
+test("a student has stopped at the first step that fails, even if a later one teaches the broken rule", () => {
+  const task = "01-two-phase-commit";
+  const grades = [{ student: "ann", task, points: 0 }];
+  const other = classToExport({ students: [{ id: "ann", name: "Ann" }], tasks: { [task]: past }, grades });
+
+  const failure = {
+    exercise: task,
+    status: "failed",
+    points: 0,
+    diagnosis: { rules: [3], hints: [], plainness: 0 },
+  } as const;
+  const records = ["late-vote", "AC1"].map((id) => record({ ...failure, id }));
+  const head = { schema: "workbook.result/1", task, level: "A", attempts: 1, elapsedMs: 1, sentence: "" } as const;
+  new Results(classFolder(other).results).put({
+    ...head,
+    key: resultKey(task, "ann", "g"),
+    verdict: "graded",
+    records,
+  });
+  writeReport(join(import.meta.dirname, "../../.."), other);
+
+  expect(readFileSync(join(other, "report", "index.html"), "utf8")).toMatch(/title="Step 1: [^"]*: 1 student"/);
 });
 
 test.each([/\bcyd\b/, /\bBob\b/, /with this failure/, /index\.html/, /npm run class/])(

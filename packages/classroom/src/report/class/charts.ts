@@ -11,7 +11,7 @@ export function renderCharts(summary: TaskSummary): Html {
   return html`<div class="charts">
 <div><h3>Scores</h3><p class="muted">${describeScores(summary)}</p>
 <div class="columns">${renderBars(scores, ({ from }) => from)}</div></div>
-<div><h3>Where students stopped</h3><p class="muted">The step that teaches the first broken rule.</p>
+<div><h3>Where students stopped</h3><p class="muted">The first step that doesn't pass.</p>
 <div class="rows">${renderBars(steps, ({ label }) => renderCodeSpans(label))}</div></div></div>`;
 }
 

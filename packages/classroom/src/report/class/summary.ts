@@ -62,7 +62,7 @@ function listIds(items: readonly { readonly student: string }[] = []): string[] 
 
 function groupByStep(task: string, standings: readonly Standing[], report: Report): StudentGroup[] {
   const { steps } = getMaterials(report, task).lesson;
-  const groups = grouped(standings, (standing) => findStop(standing, steps, report));
+  const groups = grouped(standings, (standing) => findStop(standing, steps));
   const toGroup = (stop: ReturnType<typeof findStop>, label: string) => ({
     id: `${task}-stop-${stop}`,
     label,
@@ -80,21 +80,14 @@ function groupByStep(task: string, standings: readonly Standing[], report: Repor
   ];
 }
 
-/** The index of the step that teaches the broken rule, or else of the first that doesn't pass, or why there is none. */
-function findStop({ grade, records }: Standing, steps: Lesson["steps"], report: Report) {
+/** The index of the first step that doesn't pass, which is the one that `grade` names, or why there is none. */
+function findStop({ grade, records }: Standing, steps: Lesson["steps"]) {
   if (grade?.status !== "graded" || records.length === 0) return "ungraded";
   if (describeLoadFailure(records) !== "") return "load";
   if (records.every(({ status }) => status === "passed")) return "done";
 
   const step = findCurrentStep(steps, records);
-  if (!step) return "other";
-
-  const [{ rules = [] } = {}] = listCauses(report, records);
-  const findTeacher = (among: readonly RequirementRecord[]) =>
-    steps.find(({ requirements }) => among.some(({ id }) => rules.includes(requirements[id] ?? 0)));
-  return steps.indexOf(
-    findTeacher(records.filter(({ status }) => status === "failed")) ?? findTeacher(records) ?? step,
-  );
+  return step ? steps.indexOf(step) : "other";
 }
 
 /** Lists the most common first. */
