@@ -9,6 +9,7 @@ export { decodeLineMap } from "./bundle/line-map.ts";
 export { importCandidates } from "./bundle/module-resolution.ts";
 export { type BundleMap, findWriteSite, formatLocation, locate, provideScriptNames } from "./bundle/source-map.ts";
 export { decodeSource, type SourceFile, type Sources, type Toolchain } from "./bundle/sources.ts";
+export { disableCopies } from "./course/copied-requirements.ts";
 export { hasTailCalls, preventTailCalls } from "./instrument/tail-calls.ts";
 export { bundleSource } from "./load/bundle-source.ts";
 export { replayRun } from "./load/replay.ts";

@@ -14,6 +14,7 @@ export { sealed } from "./bundle/seal.ts";
 export { findWriteSite, type NodePart } from "./bundle/source-map.ts";
 export type { BundleOptions } from "./course/bundle-options.ts";
 export { bundleSubmission, lintSubmission, requireTarget } from "./course/bundle-submission.ts";
+export { disableCopies, hashStatements } from "./course/copied-requirements.ts";
 export { resolveCourseImport } from "./course/course-imports.ts";
 export {
   asSubmission,
@@ -41,7 +42,8 @@ export {
   versionOf,
   workFolder,
 } from "./course/target.ts";
-export { outlineTest, type RequirementOutline, testOnlyMethods } from "./course/test-outline.ts";
+export { outlineTest, testOnlyMethods } from "./course/test-outline.ts";
+export type { RequirementOutline } from "./course/test-syntax.ts";
 export { partsThatRan } from "./instrument/function-coverage.ts";
 export { type BundleHooks, bundleSource, type ClusterCall } from "./load/bundle-source.ts";
 export {

@@ -26,7 +26,9 @@ export { type JudgedRun, judgeRun, type RecordedRun } from "./probes/recorded-ru
 export { findSampleRun, type SampleRun } from "./probes/sample-run.ts";
 export {
   depthFor,
+  describeCopies,
   describeRejection,
+  isCatch,
   type JudgedTests,
   missedMutantText,
   runMutationTests,

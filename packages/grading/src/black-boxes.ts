@@ -67,8 +67,13 @@ export function readBlackBoxes(root: string, exerciseId: string): readonly Black
 }
 
 /** Returns the code of a black box, ready to run. */
-export async function openBlackBox(root: string, exerciseId: string, { target }: BlackBox): Promise<Bundle> {
-  if (isFolder(solutionFolder(root, exerciseId))) return bundleSubmission({ root, exerciseId, target });
+export async function openBlackBox(
+  root: string,
+  exerciseId: string,
+  { target }: BlackBox,
+  { isAnonymous = false } = {},
+): Promise<Bundle> {
+  if (isFolder(solutionFolder(root, exerciseId))) return bundleSubmission({ root, exerciseId, target, isAnonymous });
 
   const packedBox = readPackedBoxes(root, exerciseId).find(
     (box) => box.target.kind === target.kind && box.target.name === target.name,

@@ -127,7 +127,8 @@ function bubblewrapLaunch(extraArgs: readonly string[] = [], flags = childFlags(
  * @param mounts the bubblewrap options that make these files visible
  */
 export function launchProgram(file: string, mounts: readonly string[]): Launch {
-  const flags = [...childFlags().slice(0, -2), "--allow-fs-read=*", file];
+  // With a fixed seed, a student's test can't gamble on `Math.random()` failing it for the buggy implementations only.
+  const flags = [...childFlags().slice(0, -2), "--allow-fs-read=*", "--random-seed=1", file];
   const { uid: _uid, gid: _gid, ...launch } = bubblewrapLaunch([...mounts, "--setenv", "NODE_CHANNEL_FD", "3"], flags);
   // One such process grades many requirements, so its caller limits the time.
   return { ...launch, args: launch.args.filter((arg) => !arg.startsWith("--cpu=")) };

@@ -3,7 +3,7 @@
  * memory is freed when it exits. It starts further processes for learner code.
  */
 import type { RequirementRecord } from "@workbook/grading";
-import { judgeHandedInTests, runRequirements, summarizeTests } from "@workbook/grading/run";
+import { describeCopies, judgeTests, runRequirements, summarizeTests } from "@workbook/grading/run";
 import { contentsOf, exerciseOf, isTests } from "@workbook/intake";
 import type { Job, JobOptions, JobOutcome } from "./pool.ts";
 import { recordPaths } from "./record-paths.ts";
@@ -58,10 +58,8 @@ async function gradeCode(job: Job, options: JobOptions): Promise<JobOutcome> {
  */
 async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Promise<JobOutcome> {
   const startMs = performance.now();
-  // Effectively disable the tests' own timeout, which would cost points on a slow machine. The job's timeout still
-  // applies, but it results in no verdict rather than a lower score.
-  const request = { root, version, exercise: exerciseOf(task), files: contentsOf(dir), patienceMs: 24 * 3_600_000 };
-  const grade = await judgeHandedInTests(request, new AbortController().signal);
+  const request = { root, version, exercise: exerciseOf(task), files: contentsOf(dir), isUntrusted: true };
+  const grade = await judgeTests(request, new AbortController().signal);
 
   const { caught, outOf } = grade.wrong;
   const rejections = grade.tests.flatMap(({ isRight, record }) =>
@@ -77,7 +75,9 @@ async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Pr
     outOf: 100,
     visibility: "public",
     status: caught === outOf ? "passed" : "failed",
-    message: [summarizeTests(grade), ...rejections, ...grade.errors].join(" "),
+    message: [summarizeTests(grade), describeCopies(grade.copies), ...rejections, ...grade.errors]
+      .filter(Boolean)
+      .join(" "),
     coverage: `${outOf} buggy implementations and ${grade.right.outOf} correct ones`,
     elapsedMs: performance.now() - startMs,
     // The searches are those of the student's tests, so the record has none of its own.

@@ -40,8 +40,19 @@ const toolchain: Toolchain = {
  * @throws Error when there is no such exercise or target, or for a bug in the course's files
  */
 export async function bundleSubmission(options: BundleOptions): Promise<Bundle> {
-  const { root, exerciseId, target } = options;
-  return shareAmongTests(options, () => compile(openSources(root, exerciseId, target), toolchain, options));
+  const { root, exerciseId, target, isAnonymous } = options;
+  const open = () => openSources(root, exerciseId, target);
+  if (isAnonymous) return compileAnonymously(open());
+  return shareAmongTests(options, () => compile(open(), toolchain, options));
+}
+
+async function compileAnonymously(sources: Sources): Promise<Bundle> {
+  const findOwn: FindFile = (path) => {
+    const file = sources.findOwn(path);
+    return file && { ...file, name: path };
+  };
+  const { slips: _, ...bundle } = await compile({ ...sources, findOwn, isReference: false }, toolchain);
+  return { ...bundle, hash: toolchain.sha256("") };
 }
 
 /** The slips that a target's bundle would have. */

@@ -5,10 +5,17 @@
  */
 import { createHash } from "node:crypto";
 import type { AnyNode, CallExpression, Identifier, Literal } from "acorn";
-import { full } from "acorn-walk";
 import { resolveCourseImport } from "./course-imports.ts";
 import { readSource } from "./target.ts";
-import { isRequirementCall, outlineRequirement, tryParse } from "./test-outline.ts";
+import { tryParse } from "./test-outline.ts";
+import {
+  isRequirementCall,
+  listDeclaredNames,
+  listNames,
+  listNodes,
+  outlineRequirement,
+  withoutLayout,
+} from "./test-syntax.ts";
 
 /** The key of all requirements whose ids are computed. */
 export const computedIds = "*";
@@ -18,7 +25,6 @@ const everything = "*";
 
 /** The options of a requirement that can't change its verdict. */
 const descriptiveOptions = new Set(["concept", "hint", "mutant"]);
-const layoutFields = new Set(["start", "end", "raw", "shorthand"]);
 
 /** A top-level statement, or one name of an import or an export. */
 interface Unit {
@@ -114,9 +120,7 @@ function describeStatement(file: string, statement: AnyNode): Unit {
   const requirements = calls.map((call) => outlineRequirement(call).id ?? computedIds);
   for (const call of calls) removeDescription(call);
 
-  const code = JSON.stringify(statement, (key, value) =>
-    layoutFields.has(key) || typeof value === "bigint" ? undefined : value,
-  );
+  const code = JSON.stringify(statement, withoutLayout);
   return { file, code, declares: listDeclaredNames(statement), uses: listNames(statement), requirements };
 }
 
@@ -129,22 +133,6 @@ function removeDescription(call: CallExpression): void {
     (property) =>
       property.type !== "Property" || property.key.type !== "Identifier" || !descriptiveOptions.has(property.key.name),
   );
-}
-
-function listDeclaredNames(node: AnyNode): string[] {
-  if (node.type === "VariableDeclaration") return node.declarations.flatMap(({ id }) => listNames(id));
-  const isNamed = node.type === "FunctionDeclaration" || node.type === "ClassDeclaration";
-  return isNamed && node.id ? [node.id.name] : [];
-}
-
-function listNames(tree: AnyNode): string[] {
-  return [...new Set(listNodes(tree).flatMap((node) => (node.type === "Identifier" ? node.name : [])))];
-}
-
-function listNodes(tree: AnyNode): AnyNode[] {
-  const nodes: AnyNode[] = [];
-  full(tree, (node) => nodes.push(node as AnyNode));
-  return nodes;
 }
 
 function nameOf(node: Identifier | Literal): string {

@@ -2,15 +2,10 @@
  * Reads from a test file's syntax tree what it imports, how much of Vitest it uses, and which requirements it defines.
  * Nothing runs.
  */
-import { type AnyNode, type CallExpression, type ImportDeclaration, type Program, parse } from "acorn";
+import { type AnyNode, type ImportDeclaration, type Program, parse } from "acorn";
 import { full } from "acorn-walk";
 import { transformSync } from "esbuild";
-
-/** A call of `requirement`. A field is `undefined` unless the call spells it out as a literal. */
-export interface RequirementOutline {
-  readonly id: string | undefined;
-  readonly points: number | undefined;
-}
+import { isRequirementCall, literalOf, nameOf, outlineRequirement, type RequirementOutline } from "./test-syntax.ts";
 
 /** What a test file, or one of its helpers, contains. */
 export interface TestOutline {
@@ -84,31 +79,4 @@ function isPlainExpect(specifier: ImportDeclaration["specifiers"][number]): bool
   return (
     specifier.type === "ImportSpecifier" && nameOf(specifier.imported) === "expect" && specifier.local.name === "expect"
   );
-}
-
-export function isRequirementCall(node: AnyNode): node is CallExpression {
-  return node.type === "CallExpression" && nameOf(node.callee) === "requirement";
-}
-
-export function outlineRequirement({ arguments: [, options] }: CallExpression): RequirementOutline {
-  const properties = options?.type === "ObjectExpression" ? options.properties : [];
-  const readOption = (name: string) =>
-    literalOf(
-      properties.filter((property) => property.type === "Property").find(({ key }) => nameOf(key) === name)?.value,
-    );
-
-  const id = readOption("id");
-  const points = readOption("points");
-  return { id: typeof id === "string" ? id : undefined, points: typeof points === "number" ? points : undefined };
-}
-
-/** The name of an identifier or a key, or the last name in `a.b`. */
-function nameOf(node: AnyNode): string | undefined {
-  if (node.type === "MemberExpression") return nameOf(node.property);
-  if (node.type === "Literal") return String(node.value);
-  return node.type === "Identifier" ? node.name : undefined;
-}
-
-function literalOf(node: AnyNode | null | undefined): unknown {
-  return node?.type === "Literal" ? node.value : undefined;
 }

@@ -124,14 +124,17 @@ async function runPairs<P, R>(
       const record = await run(test, protocol);
       verdicts[index] = { test, protocol, record };
 
-      // A search that finishes for the correct protocols but not for this one has caught it too.
-      const isCaught = record.status === "failed" || record.fault === "unfinished";
-      if (isCaught && !signal.aborted) caught?.add(protocol);
+      if (isCatch(record) && !signal.aborted) caught?.add(protocol);
     }
   };
 
   await Promise.all(runners.map(work));
   return verdicts.filter((verdict) => verdict !== undefined);
+}
+
+/** Whether a test has caught a mutant. So has a search that finishes for the correct protocols, but not for this one. */
+export function isCatch({ status, fault }: TestRecord<unknown>): boolean {
+  return status === "failed" || fault === "unfinished";
 }
 
 /** The surviving mutant with the shortest known counterexample, if any is known. */
@@ -151,6 +154,14 @@ export function summarizeTests({ tests, right, wrong }: JudgedTests<unknown, unk
   if (!tests.some(({ isRight }) => isRight)) return `Your tests catch ${caught}.`;
   if (!tests.every(({ isRight }) => isRight)) return `Your other tests catch ${caught}.`;
   return `Your tests catch ${caught}, and accept ${right.accepted} of ${right.outOf} correct implementations.`;
+}
+
+/** Says that these tests don't count, because they're the course's. Empty if there are none. */
+export function describeCopies(ids: readonly string[]): string {
+  if (ids.length === 0) return "";
+
+  const names = ids.map((id) => `"${id}"`).join(", ");
+  return `An unchanged copy of one of the course's requirements doesn't count, so change the cluster, the faults or the properties of ${names}.`;
 }
 
 /** Explains why a test doesn't accept a correct protocol, and the consequence. */

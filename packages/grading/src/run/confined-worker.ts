@@ -1,12 +1,11 @@
 /** The sandbox for untrusted tests. Tests run inside the worker, so the whole worker is confined. */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
+import { join } from "node:path";
 import type { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { homeOf } from "@workbook/compiler";
 import { launchProgram, probeLevels } from "@workbook/sandbox";
-import type { Plugin } from "esbuild";
 import type { LoadedTest } from "./worker-main.ts";
 import { WorkerProcess } from "./worker-pool.ts";
 
@@ -53,24 +52,4 @@ export function startConfinedWorker(
   // If the process dies before reading its seccomp filter, its exit reports that.
   (child.stdio.at(5) as Writable).on("error", () => {}).end(seccompFilter);
   return new WorkerProcess(packages, child);
-}
-
-/**
- * Rejects imports from outside the tests' exercise, such as hidden requirements and solutions. The bundler runs outside
- * the sandbox, so each file is checked before it is read.
- */
-export function restrictImports([file]: readonly string[]): Plugin {
-  const testFolder = join(dirname(file!), sep);
-  // The given files of one exercise may import those of another.
-  const isGiven = (path: string) => /[\\/]exercises[\\/][^\\/]+[\\/]given[\\/]/.test(path);
-  const text = 'a test may import only the course\'s packages, "#given/…", and files in its own folder';
-
-  return {
-    name: "within-the-exercise",
-    setup({ onLoad }) {
-      onLoad({ filter: /.*/, namespace: "file" }, ({ path }) =>
-        path.startsWith(testFolder) || isGiven(path) ? undefined : { errors: [{ text }] },
-      );
-    },
-  };
 }

@@ -119,7 +119,7 @@ export interface GradeState {
   readonly settings: GradeSettings;
   readonly packages: string;
   readonly tests: Promise<readonly LoadedTest[]>;
-  readonly bundles: Promise<readonly TargetBundle[]>;
+  bundles: Promise<readonly TargetBundle[]>;
   /** Present only in watch mode. */
   readonly cache: RecordCache | undefined;
   readonly signal: AbortSignal;

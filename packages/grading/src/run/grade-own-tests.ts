@@ -2,35 +2,31 @@
  * Runs mutation testing in worker processes, for a learner's own tests or, in a sandbox, for those that a student has
  * submitted.
  */
-import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { mkdirSync, realpathSync, rmSync } from "node:fs";
 import {
   depthFor,
   type GradeSettings,
   type JudgedTests,
   runMutationTests,
-  type TestRunner,
+  type TestRecord,
 } from "@workbook/grading-core";
-import type { Trace } from "@workbook/harness";
-import { copyRecursive } from "@workbook/launcher/internal/files";
 import { type BlackBox, openBlackBox, readBlackBoxes } from "../black-boxes.ts";
-import { classifyTestSources } from "../test-files.ts";
-import { type BuiltTest, buildTests } from "./builds.ts";
-import { requireSandbox, restrictImports, startConfinedWorker } from "./confined-worker.ts";
+import type { BuiltTest } from "./builds.ts";
+import { requireSandbox, startConfinedWorker } from "./confined-worker.ts";
 import { type GradeState, listErrors, RestartingWorker, selectLoadableTests } from "./grade-in-processes.ts";
+import { collectVerdicts, type Session } from "./isolated-verdicts.ts";
 import { buildPackages, cacheFolder } from "./package-builds.ts";
-import { isPlainTest } from "./requirement-files.ts";
 import { createScratchFolder } from "./scratch-folders.ts";
+import { buildOwnTests, type TestFiles } from "./staged-tests.ts";
 import { WorkerExitedError } from "./worker-pool.ts";
 
 /** The settings of a grade of tests. The exercise determines the targets. */
-export interface TestsSettings extends Omit<GradeSettings, "targets"> {
+export interface TestsSettings extends Pick<GradeSettings, "root" | "version" | "processes"> {
   readonly exercise: string;
-  /** The files with the tests. */
-  readonly files: readonly string[];
+  readonly files: TestFiles;
   /** Only this test; all when left out. */
   readonly requirement?: string | undefined;
-  /** True if the tests are untrusted. They then run in bubblewrap, and may import only from their exercise's folder. */
+  /** True for tests that a student has handed in. They run in bubblewrap, in a fresh process for each protocol. */
   readonly isUntrusted?: boolean | undefined;
 }
 
@@ -38,152 +34,114 @@ export interface TestsSettings extends Omit<GradeSettings, "targets"> {
 export interface TestsGrade extends JudgedTests<BlackBox> {
   /** Files that cannot be loaded, and workers that exited unexpectedly: one line each. */
   readonly errors: readonly string[];
+  /** The ids of the tests that don't count, because they're copies of the course's requirements. */
+  readonly copies: readonly string[];
 }
 
-/** The tests that one student has handed in. */
-export interface HandedInTests
-  extends Pick<TestsSettings, "root" | "version" | "exercise" | "requirement" | "processes"> {
-  /** The files by path below `test`. */
-  readonly files: ReadonlyMap<string, string | Uint8Array>;
-  /** The wall-clock timeout for the whole grade. Defaults to half an hour. */
-  readonly patienceMs?: number | undefined;
+interface Trial extends TestsSettings {
+  readonly protocols: readonly BlackBox[];
+  readonly onProgress: (text: string) => void;
+  readonly signal: AbortSignal;
 }
 
 /**
- * Grades a student's tests in a sandbox. Problems with the submission are reported in the result's `errors`.
+ * Grades tests by running them against the course's correct and buggy protocols. Problems with the tests are reported
+ * in the result's `errors`.
  *
- * @throws Error when bubblewrap does not work, or when the exercise has no protocols
+ * @param signal stops the grade gracefully, with an incomplete result
+ * @throws Error when the exercise has no protocols, or when the tests are untrusted and bubblewrap doesn't work
  */
-export async function judgeHandedInTests(
-  { files, patienceMs = 1_800_000, ...settings }: HandedInTests,
+export async function judgeTests(
+  settings: TestsSettings,
   signal: AbortSignal,
   onProgress: (text: string) => void = () => {},
 ): Promise<TestsGrade> {
-  const { root, exercise } = settings;
-
-  // Inside `node_modules`, the copy can resolve the packages.
-  mkdirSync(cacheFolder(root), { recursive: true });
-  const copy = realpathSync(createScratchFolder(cacheFolder(root)));
-
-  const timeout = new AbortController();
-  const stop = () => timeout.abort();
-  const timer = setTimeout(stop, patienceMs);
-  signal.addEventListener("abort", stop);
-
-  try {
-    const { testFiles, errors: stagingErrors } = stageFiles(root, copy, exercise, files);
-    const options = { ...settings, executor: "in-process", files: testFiles, isUntrusted: true } as const;
-    const grade = await judgeTests(options, onProgress, signal.aborted ? signal : timeout.signal);
-
-    const timeoutMessage = `the tests did not finish within ${patienceMs / 1_000} seconds; only the bugs they caught by then count`;
-    const hasTimedOut = timeout.signal.aborted && !signal.aborted;
-    const errors = [...stagingErrors, ...(hasTimedOut ? [timeoutMessage] : grade.errors)];
-    return { ...grade, errors: errors.map((error) => error.replace(/\S*workbook-scratch-[\w-]+[\\/]/g, "")) };
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener("abort", stop);
-    rmSync(copy, { recursive: true, force: true });
-  }
-}
-
-/**
- * Copies the parts of an exercise that tests import, and adds the student's files without overwriting any of the
- * course's.
- *
- * @returns the student's test files, and an error for each file that was rejected
- */
-function stageFiles(root: string, copy: string, exercise: string, files: HandedInTests["files"]) {
-  const from = join(root, "exercises", exercise);
-  const to = join(copy, "exercises", exercise);
-  for (const part of ["package.json", "given", "test"]) copyRecursive(join(from, part), join(to, part));
-  // The instructor's own test, or its helper, must not take the place of a student's file with the same name.
-  for (const path of classifyTestSources(root, exercise).own) rmSync(join(to, path), { force: true });
-
-  const testFiles: string[] = [];
-  const errors = [...files].flatMap(([path, content]) => {
-    const file = resolve(to, "test", path);
-    const isInTestFolder = file.startsWith(join(to, "test", sep));
-    // The bundler would read settings from a file such as `package.json`.
-    const isScript = /\.m?[jt]s$/.test(file);
-    if (!isInTestFolder || !isScript) return [`${path} is not a test file`];
-
-    try {
-      mkdirSync(dirname(file), { recursive: true });
-      if (existsSync(file)) return [];
-
-      writeFileSync(file, content);
-      if (dirname(file) === join(to, "test") && /^[^.].*\.test\.ts$/.test(basename(file))) testFiles.push(file);
-      return [];
-    } catch {
-      return [`${path} is not a valid file name`];
-    }
-  });
-  return { testFiles: testFiles.sort(), errors };
-}
-
-/**
- * Grades tests by running them against the course's correct and buggy protocols.
- *
- * @param signal stops the grade gracefully, with an incomplete result
- * @throws Error when the exercise has no protocols
- */
-export async function judgeTests(
-  { exercise, files, requirement, isUntrusted, ...settings }: TestsSettings,
-  onProgress: (text: string) => void,
-  signal: AbortSignal,
-): Promise<TestsGrade> {
-  const { root, processes = 1 } = settings;
-  const protocols = protocolsOf(root, exercise);
+  const { root, exercise, files, requirement, isUntrusted } = settings;
+  const trial = { ...settings, protocols: protocolsOf(root, exercise), onProgress, signal };
   if (isUntrusted) await requireSandbox();
 
   const packages = await buildPackages(root);
-  const builtTests = await buildRequirements(root, packages, files, isUntrusted);
-  const loadableTests = selectLoadableTests(builtTests);
+  // Inside `node_modules`, the copy can resolve the packages.
+  mkdirSync(cacheFolder(root), { recursive: true });
+  const scratch = realpathSync(createScratchFolder(cacheFolder(root)));
 
-  const targets = protocols.map((box) => ({ target: box.target, requirement, depth: depthFor(box) }));
-  const bundlePromises = protocols.map(async (box) => ({
-    which: { root, exerciseId: exercise, target: box.target },
-    bundle: await openBlackBox(root, exercise, box),
-  }));
-  const grade: GradeState = {
-    settings: { ...settings, columns: undefined, includesOwnTests: true, targets: { [exercise]: targets } },
+  try {
+    const { builds, copies, errors: fileErrors } = await buildOwnTests({ root, exercise, packages, scratch }, files);
+    const grade = createGrade(trial, packages, builds);
+    const result = await (isUntrusted ? runIsolated : runTogether)(trial, grade);
+
+    const errors = [...fileErrors, ...listErrors(builds, grade).map(({ message }) => message)];
+    return {
+      ...result,
+      errors: [...new Set(errors.map((error) => error.replace(/\S*workbook-scratch-[\w-]+[\\/]/g, "")))],
+      copies: copies.filter((id) => requirement === undefined || id === requirement),
+    };
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+function createGrade(trial: Trial, packages: string, builds: readonly BuiltTest[]): GradeState {
+  const { root, version, exercise, requirement, protocols, isUntrusted, signal } = trial;
+  const tests = selectLoadableTests(builds);
+  const targets = isUntrusted
+    ? [{ target: anonymous, requirement, depth: "found" } as const]
+    : protocols.map((box) => ({ target: box.target, requirement, depth: depthFor(box) }));
+
+  return {
+    settings: { root, version, executor: "in-process", includesOwnTests: true, targets: { [exercise]: targets } },
     packages,
-    tests: Promise.resolve(loadableTests),
-    bundles: Promise.resolve(await Promise.all(bundlePromises)),
+    tests: Promise.resolve(tests),
+    bundles: Promise.resolve([]),
     cache: undefined,
     signal,
-    startConfined: isUntrusted ? () => startConfinedWorker(root, exercise, packages, loadableTests) : undefined,
+    startConfined: isUntrusted ? () => startConfinedWorker(root, exercise, packages, tests) : undefined,
     errors: [],
     loadErrors: [],
     stoppedFiles: new Map(),
   };
+}
+
+/** A learner's own tests share their processes, which is several times as fast. */
+async function runTogether(trial: Trial, grade: GradeState): Promise<JudgedTests<BlackBox>> {
+  const { root, exercise, protocols, processes = 1 } = trial;
+  const bundles = protocols.map(async (box) => ({
+    which: { root, exerciseId: exercise, target: box.target },
+    bundle: await openBlackBox(root, exercise, box),
+  }));
+  grade.bundles = Promise.resolve(await Promise.all(bundles));
 
   const workers = Array.from({ length: processes }, () => new RestartingWorker(grade, false));
   try {
     const names = await loadTestCases(workers, grade);
-    const runners = workers.map((worker) => createRunner(worker, names, protocols));
-    const tests = names.length / protocols.length;
-    const result = await runMutationTests({ tests, protocols, runners, onProgress, signal });
-
-    return { ...result, errors: listErrors(builtTests, grade).map(({ message }) => message) };
+    const runners = workers.map(
+      (worker) => (test: number, protocol: BlackBox) =>
+        runTestCase(worker, names, test * protocols.length + protocols.indexOf(protocol)),
+    );
+    return await runMutationTests({ ...trial, tests: names.length / protocols.length, runners });
   } finally {
     await Promise.all(workers.map((worker) => worker.end()));
   }
 }
 
-/** Leaves out plain unit tests. They call the learner's own code, so they can't be run against other protocols. */
-async function buildRequirements(
-  root: string,
-  packages: string,
-  allFiles: readonly string[],
-  isUntrusted = false,
-): Promise<BuiltTest[]> {
-  const files = allFiles.filter((file) => !isPlainTest(file));
-  if (files.length === 0) return [];
+/** All that an untrusted test's process is told about a protocol, besides its code. */
+const anonymous = { kind: "submission" } as const;
 
-  // A student's tests have no watchdog, because a slow machine must not cost them points.
-  if (isUntrusted) return buildTests(root, packages, files, [restrictImports(allFiles)]);
-  return (await buildTests(root, packages, files)).map((test) => ({ ...test, scoredIds: [] }));
+async function runIsolated(trial: Trial, grade: GradeState): Promise<JudgedTests<BlackBox>> {
+  const { root, exercise, protocols, onProgress } = trial;
+  const scout = new RestartingWorker(grade, false);
+  const names = await loadTestCases([scout], grade).finally(() => scout.end());
+
+  const open = async (protocol: BlackBox): Promise<Session> => {
+    onProgress(`protocol ${protocols.indexOf(protocol) + 1} of ${protocols.length}`);
+    const bundle = await openBlackBox(root, exercise, protocol, { isAnonymous: true });
+    const bundles = Promise.resolve([{ which: { root, exerciseId: exercise, target: anonymous }, bundle }]);
+    const worker = new RestartingWorker({ ...grade, bundles }, false);
+    return { run: (test) => runTestCase(worker, names, test), end: () => worker.end() };
+  };
+
+  const runner = await collectVerdicts({ ...trial, tests: names.length, open });
+  return runMutationTests({ ...trial, tests: names.length, runners: [runner] });
 }
 
 /** @throws Error when the exercise has no protocols */
@@ -195,7 +153,7 @@ export function protocolsOf(root: string, exercise: string): readonly BlackBox[]
   );
 }
 
-/** Loads the tests in every worker, and returns the names of the test cases: one per test and protocol. */
+/** Loads the tests in every worker, and returns the names of the test cases: one per test and target. */
 async function loadTestCases(
   workers: readonly RestartingWorker[],
   { errors, signal }: GradeState,
@@ -212,17 +170,10 @@ async function loadTestCases(
 }
 
 /** A test that kills its worker has neither accepted nor rejected the protocol. */
-function createRunner(
-  worker: RestartingWorker,
-  names: readonly string[],
-  protocols: readonly BlackBox[],
-): TestRunner<BlackBox, Trace> {
-  return async (test, protocol) => {
-    const index = test * protocols.length + protocols.indexOf(protocol);
-    const record = await worker.judge(index);
-    if (record !== "lost") return record;
+async function runTestCase(worker: RestartingWorker, names: readonly string[], index: number): Promise<TestRecord> {
+  const record = await worker.judge(index);
+  if (record !== "lost") return record;
 
-    const id = String(names[index]).replace(/^\S+ /, "");
-    return { id, title: id, status: "error", message: "its process exited", elapsedMs: 0 };
-  };
+  const id = String(names[index]).replace(/^\S+ /, "");
+  return { id, title: id, status: "error", message: "its process exited", elapsedMs: 0 };
 }

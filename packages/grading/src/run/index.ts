@@ -3,11 +3,9 @@
  *
  * @packageDocumentation
  */
-export { summarizeTests } from "@workbook/grading-core";
+export { describeCopies, summarizeTests } from "@workbook/grading-core";
 export { openRunJudge } from "./grade-in-processes.ts";
 export {
-  type HandedInTests,
-  judgeHandedInTests,
   judgeTests,
   protocolsOf,
   type TestsGrade,
@@ -15,7 +13,7 @@ export {
 } from "./grade-own-tests.ts";
 export { type GradeRun, inReportOrder, type OnRecord, reportOf } from "./grade-run.ts";
 export { cacheFolder } from "./package-builds.ts";
-export { ownTests } from "./requirement-files.ts";
 export { runRequirements } from "./run-requirements.ts";
 export { clearAbandonedFolders, createScratchFolder, readStartTime } from "./scratch-folders.ts";
 export type { CheckResult } from "./self-test-checks.ts";
+export { hashCourseTests } from "./staged-tests.ts";

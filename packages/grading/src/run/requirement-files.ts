@@ -4,7 +4,7 @@ import { demonstrationFolder, isFile, outlineTest, sourcesIn, testOnlyMethods } 
 import { readSource } from "@workbook/compiler/target";
 import type { GradedTarget, GradeSettings } from "@workbook/grading-core";
 import { exerciseIds } from "../exercise.ts";
-import { isOwnTest, listExerciseTests, listTestFiles } from "../test-files.ts";
+import { listExerciseTests, listTestFiles } from "../test-files.ts";
 
 /**
  * The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the requested
@@ -31,12 +31,6 @@ export function listDemonstrationFiles(targets: readonly GradedTarget[]): string
 /** The files of an exercise's hidden requirements; none in a learner's edition. */
 export function hiddenFiles(root: string, exerciseId: string): string[] {
   return listExerciseTests(root, exerciseId).flatMap(({ path, file }) => (path.startsWith("grading/") ? file : []));
-}
-
-/** A learner's own test files in an exercise's `test/`. */
-export function ownTests(root: string, exerciseId: string): string[] {
-  const tests = listTestFiles(root, exerciseId).filter(isOwnTest);
-  return tests.flatMap(({ path, file }) => (path.startsWith("test/") ? file : []));
 }
 
 /** True if the source of a test file defines the requirement with this id. */

@@ -32,8 +32,8 @@ export class Bundler {
   }
 
   /** Bundles a learner's own tests, given by path relative to `test`. */
-  buildTests(files: Files): Promise<CompiledTests> {
-    return this.request({ kind: "tests", files });
+  buildTests(files: Files, courseHashes: readonly string[]): Promise<CompiledTests> {
+    return this.request({ kind: "tests", files, courseHashes });
   }
 
   private async request<Reply>(message: ToBundler): Promise<Reply> {

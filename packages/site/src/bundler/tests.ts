@@ -1,11 +1,18 @@
 /** Bundles a learner's own tests. The grader's worker provides everything else that they import. */
-import { decodeLineMap, importCandidates } from "@workbook/compiler/browser";
-import { type BuildFailure, build, type Plugin } from "esbuild-wasm/esm/browser.js";
+import { decodeLineMap, disableCopies, importCandidates, type Toolchain } from "@workbook/compiler/browser";
+import { type BuildFailure, build, type Plugin, transform } from "esbuild-wasm/esm/browser.js";
 import { dirname } from "pathe";
-import type { CompiledTests } from "../grader/messages.ts";
+import type { CompiledTests, ToBundler } from "../grader/messages.ts";
 
-/** @param files the learner's files, by path relative to `test` */
-export async function buildTests(files: ReadonlyMap<string, string>): Promise<CompiledTests> {
+/** The request has the learner's files, by path relative to `test`. */
+export async function buildTests(
+  request: Extract<ToBundler, { kind: "tests" }>,
+  { sha256 }: Toolchain,
+): Promise<CompiledTests> {
+  const disabled = await disableCopies(request.files, request.courseHashes, { transform, sha256 });
+  const files = new Map([...request.files, ...disabled.map(({ path, code }) => [path, code] as const)]);
+  const copies = disabled.flatMap(({ ids }) => ids);
+
   const tests = [...files.keys()].filter((path) => /^[^/]+\.test\.ts$/.test(path)).sort();
   const contents = tests.map((path) => `import ${JSON.stringify(`./${path}`)};`).join("\n");
 
@@ -24,7 +31,7 @@ export async function buildTests(files: ReadonlyMap<string, string>): Promise<Co
 
     const readOutput = (suffix: string) => outputFiles.find(({ path }) => path.endsWith(suffix))?.text ?? "";
     const nameSource = (path: string) => (path.startsWith("test:") ? path.replace(":", "/") : undefined);
-    return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource) };
+    return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource), copies };
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (!first) throw error;

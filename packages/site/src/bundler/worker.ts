@@ -40,7 +40,7 @@ addEventListener("message", ({ data }: MessageEvent<ToBundler>) => {
 /** An error in the learner's files is a reply. Whatever this throws is the compiler's own failure. */
 async function handle(message: ToBundler): Promise<BundleResult | CompiledTests | "started"> {
   if (message.kind === "bundle") return bundle(message);
-  if (message.kind === "tests") return buildTests(message.files);
+  if (message.kind === "tests") return buildTests(message, toolchain);
 
   await initialize({ wasmModule: await WebAssembly.compile(message.wasm), worker: false });
   return "started";

@@ -54,7 +54,7 @@ function load({ version, tests, library, searchDefaults = {}, ...outline }: Load
   const require =
     library === undefined
       ? requirePackage
-      : createTestRequire(evaluateModule(library, "library", requirePackage) as Library);
+      : createTestRequire(evaluateModule(library, "library", requireInLibrary) as Library);
 
   provideFrameLocator(({ script, line, column }) => {
     const map = tests.find(({ source }) => source === nameScript(script))?.map;
@@ -66,9 +66,12 @@ function load({ version, tests, library, searchDefaults = {}, ...outline }: Load
     receiveRequirements((requirement) => {
       if (scoredIds && !scoredIds.includes(requirement.options.id)) return;
 
-      const clash = ids.add(requirement, `/${source}`);
+      const isOwn = library !== undefined;
+      const clash = isOwn ? undefined : ids.add(requirement, `/${source}`);
       if (clash !== undefined) throw new Error(clash);
-      const newCases = createTestCases(requirement, locateRequirement(`/${source}`), settings);
+
+      const definition = isOwn ? { ...requirement, options: { ...requirement.options, points: 0 } } : requirement;
+      const newCases = createTestCases(definition, locateRequirement(`/${source}`), settings);
       testCases.push(...newCases.map((claim) => ({ claim, body: requirement.body })));
     });
     // The code starts on line 2, because a header shifts the columns of line 1.
@@ -82,6 +85,10 @@ type Require = (name: string) => object | undefined;
 type Library = Readonly<Record<string, () => object>>;
 
 const requirePackage: Require = (name) => packages[name as keyof typeof packages];
+
+/** A requirement of the course doesn't become the learner's when their test imports its file. */
+const requireInLibrary: Require = (name) =>
+  name === "@workbook/grading" ? { ...packages[name], requirement: () => {} } : requirePackage(name);
 
 /** Evaluates a CommonJS module, and returns its exports. */
 function evaluateModule(code: string, filename: string, require: Require): object {

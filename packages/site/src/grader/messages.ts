@@ -86,6 +86,8 @@ export interface TestsKit {
   readonly first: string;
   /** The course's files in `test`, by path below that folder. */
   readonly beside: Readonly<Record<string, string>>;
+  /** Identifies the code of the course's tests, because copies of them don't count. */
+  readonly hashes: readonly string[];
   /** A CommonJS module that maps each course file that a test may import to a function that loads it. */
   readonly library: string;
   /** The reference solution; empty in a class's edition. */
@@ -99,8 +101,10 @@ export interface KitProtocol extends TestedProtocol {
   readonly bundle?: Bundle;
 }
 
-/** A learner's compiled tests, or the first compile error. */
-export type CompiledTests = Omit<CompiledRequirements, "source"> | { readonly error: string };
+/** A learner's compiled tests with the ids of the copies that were left out, or the first compile error. */
+export type CompiledTests =
+  | (Omit<CompiledRequirements, "source"> & { readonly copies: readonly string[] })
+  | { readonly error: string };
 
 /** What a grader worker loads. A learner's own tests also need their kit's library. */
 export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "searchDefaults"> &
@@ -109,7 +113,7 @@ export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "searchD
 /** A message to the bundler worker. The first carries esbuild's WebAssembly. */
 export type ToBundler =
   | { readonly kind: "start"; readonly wasm: ArrayBuffer }
-  | { readonly kind: "tests"; readonly files: ReadonlyMap<string, string> }
+  | { readonly kind: "tests"; readonly files: ReadonlyMap<string, string>; readonly courseHashes: readonly string[] }
   | {
       readonly kind: "bundle";
       readonly exercise: BundledExercise;

@@ -5,6 +5,7 @@
 import type { NarratedRun } from "@workbook/diagram/board";
 import {
   depthFor,
+  describeCopies,
   describeRejection,
   missedMutantText,
   runMutationTests,
@@ -50,7 +51,7 @@ export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
   const { exercise, kit, files, signal } = request;
 
   const { bundler, grader } = await loadPrograms();
-  const compiledTests = await bundler.buildTests(files);
+  const compiledTests = await bundler.buildTests(files, kit.hashes);
   if ("error" in compiledTests) throw new Error(compiledTests.error);
   signal.throwIfAborted();
 
@@ -66,17 +67,21 @@ export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
   signal.addEventListener("abort", terminateWorkers);
 
   try {
-    return await computeVerdict(workers, request);
+    return await computeVerdict(workers, compiledTests.copies, request);
   } finally {
     terminateWorkers();
   }
 }
 
-async function computeVerdict(workers: readonly GraderWorker[], request: TestsRequest): Promise<TestsVerdict> {
+async function computeVerdict(
+  workers: readonly GraderWorker[],
+  copies: readonly string[],
+  request: TestsRequest,
+): Promise<TestsVerdict> {
   const { kit, replay, onProgress, signal } = request;
   const [requirements = []] = await Promise.all(workers.map((worker) => worker.listRequirements()));
-  if (requirements.length === 0)
-    throw new Error("No requirements were found. Put your tests in a file whose name ends in .test.ts.");
+  if (requirements.length + copies.length === 0)
+    throw new Error("No requirements of your own were found. Put your tests in a file whose name ends in .test.ts.");
 
   const runners = workers.map(
     (worker): TestRunner<KitProtocol, NarratedRun> =>
@@ -94,7 +99,7 @@ async function computeVerdict(workers: readonly GraderWorker[], request: TestsRe
 
   const { protocols } = kit;
   const outcome = await runMutationTests({ tests: requirements.length, protocols, runners, onProgress, signal });
-  const summary = summarizeTests(outcome);
+  const summary = `${summarizeTests(outcome)} ${describeCopies(copies)}`.trim();
 
   const falseAlarm = outcome.tests.find(({ isRight }) => !isRight)?.record;
   if (falseAlarm) return { summary, fault: { ...describeRejection(falseAlarm), run: falseAlarm.run } };

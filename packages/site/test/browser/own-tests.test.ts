@@ -23,6 +23,16 @@ it("a reader's tests catch more bugs with more faults, and are included in the a
   await bench.getByRole("button", { name: "Write tests" }).click();
   const right = readBlackBoxes(root, exercise).filter(({ isRight }) => isRight).length;
   const wrong = readBlackBoxes(root, exercise).length - right;
+  await bench.getByRole("button", { name: "Grade tests" }).click();
+  await summary.filter({ hasText: new RegExp(`catch 0 of ${wrong} bugs.*unchanged copy.*"mine"`) }).waitFor(longWait);
+  await findRun(bench).waitFor();
+  await keep(page, "own-tests-copy");
+
+  await replaceLine(
+    bench,
+    "@workbook/harness",
+    `import { none } from "@workbook/harness"; import "@workbook/checker"; import "./visible.test.ts";`,
+  );
   const caughtWith = async (faults: string) => {
     await replaceLine(bench, "toHold()", `expect(await explore(warmUp({ orders: 1 }), rules(1, ${faults}))).toHold();`);
     await bench.getByRole("button", { name: "Grade tests" }).click();

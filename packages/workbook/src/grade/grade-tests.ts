@@ -9,8 +9,9 @@ import { replayRun } from "@workbook/compiler";
 import { root } from "@workbook/course/internal/installation";
 import { type BlackBox, type GradeSettings, nodeHostEnvironment, openBlackBox, sourcesIn } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
-import { judgeHandedInTests, judgeTests, ownTests, protocolsOf, type TestsGrade } from "@workbook/grading/run";
+import { judgeTests, protocolsOf, type TestsGrade } from "@workbook/grading/run";
 import {
+  describeCopies,
   describeRejection,
   missedMutantText,
   shortestMissed,
@@ -19,13 +20,13 @@ import {
 } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
-import { firstTest } from "../exercise/own-tests.ts";
+import { firstTest, readOwnTests } from "../exercise/own-tests.ts";
 import { bold, dim, red, yellow } from "../output/colours.ts";
 import { indented, print, setStatusLine } from "../output/print.ts";
 import { drawRun } from "../output/run-diagram.ts";
 
 /** The report of `--tests`, as `--json` writes it. */
-export interface TestsReport extends Pick<TestsGrade, "right" | "wrong" | "errors"> {
+export interface TestsReport extends Pick<TestsGrade, "right" | "wrong" | "errors" | "copies"> {
   readonly schema: "workbook.tests/1";
   readonly exercise: string;
   /** A test that isn't `accepted` rejects a correct implementation or fails to run, and gets no credit for bugs. */
@@ -60,16 +61,13 @@ export async function gradeTests(
   // This throws if the exercise has no implementations to run tests against.
   protocolsOf(root, exercise);
 
-  const submittedFiles = submission === undefined ? undefined : readSubmittedTests(submission);
-  const files = ownTests(root, exercise);
-  if (!submittedFiles && files.length === 0) throw new Error(explainFirstTest(exercise));
+  const isUntrusted = submission !== undefined;
+  const files = isUntrusted ? readSubmittedTests(submission) : readOwnTests(root, exercise);
+  if (files.size === 0) throw new Error(explainFirstTest(exercise));
 
   print(`\n${indented(`${bold(exercise)}  ${readExercise(root, exercise).title}`, 0)}\n\n`);
   const showProgress = (text: string) => setStatusLine(text && `  ${text}`);
-  const request = { ...settings, exercise, requirement };
-  const grade = submittedFiles
-    ? await judgeHandedInTests({ ...request, files: submittedFiles }, signal, showProgress)
-    : await judgeTests({ ...request, files }, showProgress, signal);
+  const grade = await judgeTests({ ...settings, exercise, requirement, files, isUntrusted }, signal, showProgress);
   showProgress("");
   return signal.aborted ? undefined : printReport(exercise, grade, requirement);
 }
@@ -88,27 +86,28 @@ function readSubmittedTests(submission: string): ReadonlyMap<string, Buffer> {
   if (test === undefined) throw new Error(`${submission} has no test files`);
 
   const folder = test.slice(0, -basename(test).length);
-  const testPaths = sourcePaths.filter((path) => path.startsWith(folder) && !path.endsWith(".json"));
+  const testPaths = sourcePaths.filter((path) => path.startsWith(folder));
   return new Map(testPaths.map((path) => [path.slice(folder.length), readFileSync(join(submission, path))]));
 }
 
 async function printReport(exercise: string, grade: TestsGrade, requirement: string | undefined): Promise<TestsReport> {
   for (const error of grade.errors) print(`${indented(yellow(error), 2)}\n\n`);
-  if (grade.tests.length === 0) throw new Error(explainNoTests(grade, requirement));
+  if (grade.copies.length > 0) print(`${indented(yellow(describeCopies(grade.copies)), 2)}\n\n`);
+  else if (grade.tests.length === 0) throw new Error(explainNoTests(grade, requirement));
   print(`${indented(testsText(grade, await replayMissedBug(exercise, grade.missed)), 2)}\n`);
 
   const tests = grade.tests.map(({ isRight, record: { id, title, status, message } }) => {
     const rejection = status === "failed" ? "refused" : "error";
     return { id, title, status: isRight ? "accepted" : rejection, message } as const;
   });
-  const { right, wrong, errors } = grade;
-  return { schema: "workbook.tests/1", exercise, tests, right, wrong, errors };
+  const { right, wrong, errors, copies } = grade;
+  return { schema: "workbook.tests/1", exercise, tests, right, wrong, errors, copies };
 }
 
 function explainNoTests({ errors }: TestsGrade, requirement: string | undefined): string {
   if (errors.length > 0) return "nothing was graded; fix the files above";
   if (requirement !== undefined) return `you have no test with the id "${requirement}"`;
-  return "your test files don't define any requirements; docs/OWN-SCHEDULES.md shows one";
+  return "your test files don't define any requirements of their own; docs/OWN-SCHEDULES.md shows one";
 }
 
 const maxLines = 60;
@@ -117,7 +116,7 @@ const maxLines = 60;
 function testsText(grade: TestsGrade, shortestRun: Trace | undefined): string {
   const rejectingTests = grade.tests.flatMap(({ isRight, record }) => (isRight ? [] : [record]));
   const rejections = rejectingTests.map((record, index) => rejectionText(record, index === 0));
-  if (rejectingTests.length === grade.tests.length) return rejections.join("\n\n");
+  if (rejections.length > 0 && rejections.length === grade.tests.length) return rejections.join("\n\n");
 
   const missedSection =
     grade.missed.length === 0 ? [] : [shortestRun ? missedText(shortestRun) : missedMutantText.withoutRun];
@@ -153,5 +152,5 @@ async function replayMissedBug(exercise: string, missed: readonly BlackBox[]): P
 
 function explainFirstTest(exercise: string): string {
   const file = `exercises/${exercise}/test/mine.test.ts`;
-  return `You haven't written any tests for this exercise yet. Add one to ${file}, for example:\n\n${firstTest(root, exercise)}`;
+  return `You haven't written any tests for this exercise yet. Put this in ${file}, and change its cluster, its faults or its properties:\n\n${firstTest(root, exercise)}`;
 }

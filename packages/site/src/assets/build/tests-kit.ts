@@ -4,6 +4,7 @@ import { readCurrentRecord } from "@workbook/course/internal/update/record";
 import { asSubmission, openBlackBox, readBlackBoxes, readMutants, readVariants } from "@workbook/grading";
 import { readSources } from "@workbook/grading/course";
 import { classifyTestSources } from "@workbook/grading/internal/test-files";
+import { hashCourseTests } from "@workbook/grading/run";
 import { firstTest } from "@workbook/workbook";
 import type { KitProtocol, TestsKit } from "../../grader/messages.ts";
 import { bundleForGrader, readReference } from "./exercise.ts";
@@ -18,13 +19,15 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
 
   const names = [
     ...Object.keys(readSources(join(folder, "given"))).map((path) => `#given/${path}`),
-    ...courseFiles.flatMap(([path]) => (path.endsWith(".test.ts") ? [] : `./${path}`)),
+    ...courseFiles.map(([path]) => `./${path}`),
+    "@workbook/checker",
   ].map((name) => JSON.stringify(name));
   const contents = `module.exports = { ${names.map((name) => `${name}: () => require(${name})`).join(", ")} };`;
   const { code: library } = await bundleForGrader(root, { stdin: { contents, resolveDir: join(folder, "test") } });
 
   const reference = readReference(root, id) ?? {};
-  return { first: firstTest(root, id), beside: Object.fromEntries(courseFiles), library, reference, protocols };
+  const beside = Object.fromEntries(courseFiles);
+  return { first: firstTest(root, id), beside, hashes: await hashCourseTests(root, id), library, reference, protocols };
 }
 
 /** The files of `test/` that aren't a learner's. */
