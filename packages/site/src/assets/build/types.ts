@@ -9,8 +9,9 @@ import ts from "typescript";
 import { packageNames } from "../../grader-worker/package-names.ts";
 import { libFolder, type TypeFiles } from "../../workbench/language/protocol.ts";
 
-/** In the page, these two packages have only what `grader-worker/packages.ts` provides. */
+/** In the page, these packages have only what the grader's worker provides. */
 const standIns: TypeFiles = {
+  "/node_modules/@workbook/checker/src/index.ts": 'export * from "./properties.ts";',
   "/node_modules/@workbook/grading/src/index.ts": 'export * from "@workbook/grading-core";',
   "/node_modules/vitest/dist/index.d.ts": `
     import type { ExpectStatic } from "@vitest/expect";
@@ -31,7 +32,8 @@ const privateFile = /^\/(exercises|node_modules\/@workbook)\/\d\d-[^/]+\/(?!give
 export function collectTypes(root: string, ids: readonly string[]): Record<string, TypeFiles> {
   const graph = new ImportGraph(root, `/exercises/${ids[0]}`);
   const shared = graph.collect([...graph.globals, graph.findPackage("@workbook/harness")]);
-  const tests = omit(graph.collect(packageNames.map((name) => graph.findPackage(name))), shared);
+  const testPackages = [...packageNames, "@workbook/checker"].map((name) => graph.findPackage(name));
+  const tests = omit(graph.collect(testPackages), shared);
 
   const byExercise = ids.map((id) => {
     const folder = `/exercises/${id}`;
