@@ -70,7 +70,7 @@ it("keeps an edit while the disk is full, also over a reload, and saves it later
   expect(openPage().texts.value.get("a.ts")).toBe("typed");
   fault = undefined;
   await wait();
-  expect([disk.get("a.ts"), Object.keys(localStorage)]).toEqual(["typed", [expect.stringMatching(/:written$/)]]);
+  expect([disk.get("a.ts"), Object.keys(localStorage)]).toEqual(["typed", []]);
 });
 
 it.each([
@@ -90,10 +90,45 @@ it.each([
     await wait();
   }
   if (isClosed) files = new LearnerFiles(openPage());
+  await wait();
 
-  const versions = files.earlierVersions.value.map((version) => Object.fromEntries(version.files));
-  expect(versions).toEqual([{ "a.ts": "typed", "b.ts": "b" }]);
+  const kept = { "a.ts": "typed", "b.ts": "b" };
+  expect(files.earlierVersions.value).toMatchObject([{ files: new Map(Object.entries(kept)), reason: "overwritten" }]);
+  expect(backups).toEqual([[kept, expect.anything()]]);
+  expect(files.overwritten.value).toEqual(new Map([["a.ts", "typed"]]));
   expect(files.texts.value.get("a.ts")).toBe("the other editor's next save");
+});
+
+it("reports no save that builds on the typed text, but an older copy after them, and again once it's restored", async () => {
+  const files = new LearnerFiles(openPage());
+  const saveInEditor = (text: string) => {
+    disk.set("a.ts", text);
+    return wait();
+  };
+  files.write("a.ts", "a\nx = 1");
+  await wait();
+
+  for (const text of ["a\nx = 1\nmore", "changed\n  x=1"]) await saveInEditor(text);
+  expect([files.overwritten.value.size, backups]).toEqual([0, []]);
+
+  for (const olderCopy of ["a", "a\nolder"]) {
+    await saveInEditor(olderCopy);
+    expect(files.overwritten.value.get("a.ts")).toBe("a\nx = 1");
+    files.restoreOverwritten();
+    await wait();
+    expect([disk.get("a.ts"), files.overwritten.value.size]).toEqual(["a\nx = 1", 0]);
+  }
+});
+
+it("doesn't take the files that the page put in place for typed text", async () => {
+  const files = new LearnerFiles(openPage());
+  files.write("a.ts", "typed");
+  files.replace(new Map([["a.ts", "a checkpoint"]]), "checkpoint");
+  await wait();
+  disk.set("a.ts", "the next step");
+  await wait();
+
+  expect(files.earlierVersions.value.map(({ reason }) => reason)).toEqual(["checkpoint"]);
 });
 
 it("doesn't mistake its own write for a conflict if the response was lost", async () => {

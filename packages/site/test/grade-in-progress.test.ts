@@ -90,7 +90,7 @@ function apply(event: Event, bench: Workbench, time: number): Workbench {
   if (event === "edit") bench.files.write("shop.ts", `edit ${time}`);
   if (event === "grade") void bench.grade();
   if (event === "stop") bench.stop();
-  if (event === "reset") bench.replaceFiles(bench.files.starter);
+  if (event === "reset") bench.replaceFiles(bench.files.starter, "reset");
   if (event !== "leave and return") return bench;
   void bench.close();
   return openBench();

@@ -135,6 +135,13 @@ describe("paths", () => {
     expect(readFileSync(join(folder, "src.backup-1", "shop.ts"), "utf8")).toBe("kept");
     expect(readEverything()).not.toContain("stray text");
   });
+
+  it("makes no second backup of the same files", async () => {
+    const names = [];
+    for (const text of ["first", "first", "second"])
+      names.push((await send("POST", "src/backups", { files: { "shop.ts": text } })).name);
+    expect(names).toEqual(["src.backup-1", "src.backup-1", "src.backup-2"]);
+  });
 });
 
 describe.runIf(canLinkFiles)("links", () => {

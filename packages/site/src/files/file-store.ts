@@ -15,8 +15,6 @@ export interface FileStore {
   save(files: Files): void;
   /** Keeps a version outside the browser, if the store can. */
   backUp?(files: Files): void;
-  /** Calls back with the files as they were, when another program replaces a text that was saved from a page. */
-  onReplaced?(listener: (files: Files) => void, signal: AbortSignal): void;
   /** Saves what is waiting, and looks for changes. Afterwards, `isSaved` says whether that worked. */
   sync(): Promise<void>;
   /** Follows the changes of other tabs and programs, until the signal aborts. */

@@ -74,7 +74,7 @@ export class OwnTests {
    * @throws Error when the kit cannot be loaded
    */
   async begin(): Promise<void> {
-    this.files.replace(new Map([["mine.test.ts", (await this.load()).first]]));
+    this.files.replace(new Map([["mine.test.ts", (await this.load()).first]]), "reset");
   }
 
   async grade(): Promise<void> {

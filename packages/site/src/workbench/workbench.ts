@@ -14,7 +14,7 @@ import { DiskStore } from "../files/disk/disk-store.ts";
 import { areFilesEqual, type Files } from "../files/drafts.ts";
 import { type Experiment, loadExperiment } from "../files/experiments.ts";
 import type { FileStore } from "../files/file-store.ts";
-import { LearnerFiles } from "../files/learner-files.ts";
+import { type KeepReason, LearnerFiles } from "../files/learner-files.ts";
 import { openStore } from "../files/open-store.ts";
 import { GradeState } from "../grader/grade-state.ts";
 import { BrowserGrader, type GraderEvent } from "../grader/grader.ts";
@@ -165,9 +165,9 @@ export class Workbench {
    * Replaces all files, and saves the current ones as an earlier version.
    * @param checkpoint the number of the step, if the files are its checkpoint
    */
-  replaceFiles(files: Files, checkpoint?: number): void {
+  replaceFiles(files: Files, reason: KeepReason, checkpoint?: number): void {
     this.stop();
-    this.files.replace(files);
+    this.files.replace(files, reason);
     this.results.reset(files, checkpoint);
     if (this.files.store instanceof DiskStore) this.files.store.resetStep(checkpoint);
     this.compileError.value = "";

@@ -158,6 +158,27 @@ function testAccidents(): void {
     expect(readLastBackup()).toContain("from the editor");
   });
 
+  it("says when another editor's save replaces typed text, and keeps that text on disk", async () => {
+    await see("Saved in src/ on disk");
+    saveInEditor(buggy);
+    await see("Another program replaced what you typed here in shop.ts");
+    await see(/Your text is kept in \S+src\.backup-\d+/);
+    expect(readLastBackup()).toContain("from the page");
+    await seeGrade("30 of 100");
+    await keep(page, "local-overwritten");
+
+    await press("Restore my text");
+    await expect.poll(readDisk).toContain("from the page");
+    await seeGrade("100 of 100");
+
+    await openFileMenu(page.locator(".workbench"));
+    await see("Another program replaced what you had typed here.");
+    await page.getByRole("listitem").filter({ hasText: "You restored" }).getByText("Compare").click();
+    await see(/\+ +\/\/ forgets the order/);
+    await keep(page, "local-earlier");
+    await page.keyboard.press("Escape");
+  });
+
   it("keeps an edit while the server is dead, and saves it after a restart", async () => {
     await dashboard.kill();
     await editInPage("shipped.add", `${fix} // offline`);

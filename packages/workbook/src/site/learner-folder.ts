@@ -5,8 +5,8 @@
 import { isUtf8 } from "node:buffer";
 import { accessSync, constants, existsSync, lstatSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { decodeSource, isSourceName } from "@workbook/compiler/target";
-import { nextNumberedPath } from "@workbook/course/internal/numbered-path";
+import { decodeSource, isFile, isSourceName, readSource } from "@workbook/compiler/target";
+import { listUsedNumbers, nextNumberedPath } from "@workbook/course/internal/numbered-path";
 import { workFolder } from "@workbook/grading/course";
 import { contentHash, writeAtomic } from "@workbook/launcher";
 import { readOwnTests } from "../exercise/own-tests.ts";
@@ -80,7 +80,17 @@ export class LearnerFolder {
     const onDisk = this.read().files;
     const toBytes = (path: string, text: string) =>
       onDisk[path]?.text === text ? readFileSync(join(this.folder, path)) : Buffer.from(text);
-    return this.writeBackup(sources.map(([path, text]) => [path, toBytes(path, text)]));
+    return this.findBackup(sources) ?? this.writeBackup(sources.map(([path, text]) => [path, toBytes(path, text)]));
+  }
+
+  /** The newest backup, if it has these texts. A reset in a terminal makes one, and so does each open page. */
+  private findBackup(sources: readonly (readonly [path: string, text: string])[]): string | undefined {
+    const stem = `${this.folder}.backup`;
+    const newest = `${stem}-${listUsedNumbers(stem, "").at(-1)}`;
+    const has = (file: string, text: string) => isFile(file) && readSource(file) === text;
+    return sources.length > 0 && sources.every(([path, text]) => has(join(newest, path), text))
+      ? basename(newest)
+      : undefined;
   }
 
   private writeBackup(files: readonly (readonly [path: string, contents: Buffer])[]): string {

@@ -7,9 +7,9 @@
  */
 import { maxFileBytes, type PageGrade, Refusal, type Snapshot } from "@workbook/workbook/internal/serving/protocol";
 import { computed, shallowRef, watch } from "vue";
-import { progressEvent, readStored, removeStored, writeStored } from "../../page/storage.ts";
+import { progressEvent } from "../../page/storage.ts";
 import { sleep } from "../../util.ts";
-import { areFilesEqual, type Files, isStringRecord } from "../drafts.ts";
+import { areFilesEqual, type Files } from "../drafts.ts";
 import type { FileStore } from "../file-store.ts";
 import type { FolderClient } from "./folder-client.ts";
 import { type Edit, Outbox } from "./outbox.ts";
@@ -39,11 +39,6 @@ export class DiskStore implements FileStore {
   /** The name of the folder with the latest backup from this page. */
   readonly lastBackup = shallowRef("");
   private readonly outsideChanges = shallowRef(0);
-  /**
-   * The texts that a page has saved, by path, until another program replaces them. They're stored, because that may
-   * happen while the page is closed.
-   */
-  private written: Files;
   private readonly client: FolderClient;
   private unrecordedGrade: { readonly files: Files; readonly grade: Omit<PageGrade, "version"> } | undefined;
   private followers = 0;
@@ -56,9 +51,6 @@ export class DiskStore implements FileStore {
     this.folder = folder;
     this.client = client;
     this.outbox = new Outbox(name);
-
-    const written = readStored(`${name}:written`);
-    this.written = new Map(isStringRecord(written) ? Object.entries(written) : []);
     this.receive(snapshot);
   }
 
@@ -112,17 +104,6 @@ export class DiskStore implements FileStore {
   /** Calls back when another program has changed the files, until the signal aborts. */
   onOutsideChange(listener: () => void, signal: AbortSignal): void {
     signal.addEventListener("abort", watch(this.outsideChanges, listener));
-  }
-
-  onReplaced(listener: (files: Files) => void, signal: AbortSignal): void {
-    const reportReplaced = (onDisk: Files) => {
-      const intact = [...this.written].filter(([path, text]) => onDisk.get(path) === text);
-      if (intact.length === this.written.size) return;
-
-      listener(new Map([...onDisk, ...this.written]));
-      this.setWritten(new Map(intact));
-    };
-    signal.addEventListener("abort", watch(this.onDisk, reportReplaced, { immediate: true }));
   }
 
   sync(): Promise<void> {
@@ -241,23 +222,10 @@ export class DiskStore implements FileStore {
       const { path, text, sent } = edit;
       const diskText = snapshot.files[path]?.text ?? null;
       if (diskText !== text && diskText !== sent) return edit;
-
-      this.noteWritten(path, diskText);
       return diskText === text ? [] : { path, text, replaces: this.findVersion(path) };
     });
     this.setEdits(edits);
     if (this.texts.value !== shown) this.outsideChanges.value++;
-  }
-
-  private noteWritten(path: string, text: string | null): void {
-    const others = [...this.written].filter(([other]) => other !== path);
-    this.setWritten(new Map(text === null ? others : [...others, [path, text]]));
-  }
-
-  private setWritten(files: Files): void {
-    this.written = files;
-    if (files.size === 0) removeStored(`${this.name}:written`);
-    else writeStored(`${this.name}:written`, Object.fromEntries(files));
   }
 
   private setEdits(edits: readonly Edit[]): void {

@@ -13,8 +13,10 @@ import {
   readChosenFiles,
 } from "../../files/archive.ts";
 import type { Files } from "../../files/drafts.ts";
+import { describeReason, type KeepReason } from "../../files/learner-files.ts";
 import { errorMessage } from "../../util.ts";
 import { backupName, downloadBackup, restoreBackup } from "../saving/backup.ts";
+import FileChanges from "../widgets/file-changes.vue";
 import type { Workbench } from "../workbench.ts";
 
 const { bench, atTests } = defineProps<{ bench: Workbench; atTests: boolean }>();
@@ -24,6 +26,8 @@ const { tests } = bench;
 /** What the learner is working on: the protocol, or the tests. */
 const activeFiles = computed(() => (atTests && tests ? tests.files : bench.files));
 const earlierVersions = computed(() => activeFiles.value.earlierVersions.value);
+/** The versions whose diff has been opened. The others aren't compared again on every keystroke. */
+const comparedAt = ref(new Set<number>());
 const notice = ref("");
 const noticeLine = ref<HTMLElement>();
 const name = ref("");
@@ -90,22 +94,26 @@ function openInThisLesson(contents: readonly ChosenFile[]): string {
 
   // Individual files are merged in, while an archive replaces everything.
   const replacesAll = contents.some(isArchive);
-  if (files.size > 0) bench.replaceFiles(replacesAll ? files : new Map([...texts.value, ...files]));
+  if (files.size > 0) bench.replaceFiles(replacesAll ? files : new Map([...texts.value, ...files]), "opened");
   if (testFiles.size > 0)
-    tests?.files.replace(replacesAll ? testFiles : new Map([...tests.files.texts.value, ...testFiles]));
+    tests?.files.replace(replacesAll ? testFiles : new Map([...tests.files.texts.value, ...testFiles]), "opened");
 
   return `Opened: ${[...files.keys(), ...testFiles.keys()].join(", ") || "nothing, because this exercise doesn't accept tests"}.`;
 }
 
-function replace(files: Files, message: string): void {
-  if (atTests) activeFiles.value.replace(files);
-  else bench.replaceFiles(files);
+function replace(files: Files, reason: KeepReason, message: string): void {
+  if (atTests) activeFiles.value.replace(files, reason);
+  else bench.replaceFiles(files, reason);
   notice.value = message;
 }
 
 async function startAgain(): Promise<void> {
   if (!atTests)
-    return replace(starter, "Your files have been reset to the starter. You can restore the previous version below.");
+    return replace(
+      starter,
+      "reset",
+      "Your files have been reset to the starter. You can restore the previous version below.",
+    );
   const describeReset = () =>
     "Your tests have been reset to the example test. You can restore the previous version below.";
   notice.value = await tests!.begin().then(describeReset, (error: Error) => error.message);
@@ -157,9 +165,14 @@ function add(): void {
       <p>Earlier versions:</p>
       <ul>
         <li v-for="version in earlierVersions" :key="version.at">
-          <button type="button" @click="replace(version.files, 'Restored the earlier version.')">
+          <button type="button" @click="replace(version.files, 'restored', 'Restored the earlier version.')">
             Restore the version from {{ new Date(version.at).toLocaleString() }}
           </button>
+          {{ describeReason(version) }}
+          <details @toggle="comparedAt.add(version.at)">
+            <summary>Compare (− now, + then)</summary>
+            <FileChanges v-if="comparedAt.has(version.at)" :before="activeFiles.texts.value" :after="version.files" />
+          </details>
         </li>
       </ul>
     </template>

@@ -54,7 +54,7 @@ async function openAt(file: string, badge: EventBadge): Promise<void> {
       <button v-if="tabs.length < allFiles.length" type="button" @click="showsAll = true">more<span class="visually-hidden"> provided files</span></button>
     </div>
     <DropDown label="Files">
-      <button v-if="bench.experiment" type="button" data-closes @click="bench.replaceFiles(starter)">Start over</button>
+      <button v-if="bench.experiment" type="button" data-closes @click="bench.replaceFiles(starter, 'reset')">Start over</button>
       <FileMenu v-else :bench="bench" :at-tests="atTests" @tests="openFiles.showTests()">
         <p v-if="store.folder">Your code is in {{ store.folder }}. You can edit it here or in any other editor.</p>
         <p v-else-if="!isPersistent">A browser may delete your files if you don't visit for a week, or when you close a private window.</p>

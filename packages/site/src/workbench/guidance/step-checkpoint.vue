@@ -22,7 +22,7 @@ const isTaken = computed(() => after.value !== undefined && areFilesEqual(after.
     <summary><slot>Still stuck? See what step {{ step }} changes</slot></summary>
     <p v-if="problem" class="broken" role="alert">{{ problem }}</p>
     <template v-if="checkpoints && after">
-      <button type="button" :aria-disabled="isTaken" @click="bench.replaceFiles(after, step)">Take the code after step {{ step }}</button>
+      <button type="button" :aria-disabled="isTaken" @click="bench.replaceFiles(after, 'checkpoint', step)">Take the code after step {{ step }}</button>
       <p role="status">
         {{ isTaken ? "Your files now have this code, so grade them again." : "That replaces your files." }}
         You can restore your own version under “Files”.

@@ -39,7 +39,7 @@ export function useExperiment(
 
   /** Restores the solution, and grades it. The changed files remain as an earlier version. */
   const undo = () => {
-    if (solution.value) bench()?.files.replace(solution.value);
+    if (solution.value) bench()?.files.replace(solution.value, "experiment");
     void bench()?.grade();
   };
 

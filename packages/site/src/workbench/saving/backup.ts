@@ -81,12 +81,12 @@ export async function restoreBackup(bench: Workbench, archives: readonly ChosenF
     const hasCode = (files: Files) => [...files].some(([path, text]) => !isSameCode(text, starter[path]));
 
     if (store && (hasCode(sources) || !hasCode(store.texts.value))) {
-      if (isOpen) bench.replaceFiles(sources);
+      if (isOpen) bench.replaceFiles(sources, "opened");
       else await replaceWork(store, sources, starter);
       if (grades[id]) writeStored(`${store.gradeName}:grade`, grades[id]);
     }
     if (tests.size > 0) {
-      if (isOpen) bench.tests?.files.replace(tests);
+      if (isOpen) bench.tests?.files.replace(tests, "opened");
       else await replaceWork(await openStore(id, "test"), tests);
     }
   }
@@ -98,7 +98,7 @@ export async function restoreBackup(bench: Workbench, archives: readonly ChosenF
 
 async function replaceWork(store: FileStore, files: Files, starter?: CourseFiles["starter"]): Promise<void> {
   const work = new LearnerFiles(store, starter);
-  work.replace(files);
+  work.replace(files, "opened");
   work.close();
 
   await store.sync();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Notices about work that hasn't reached the folder on disk: a failed save, a conflict, or a draft that's only in the
- * browser.
+ * Notices about work that hasn't reached the folder on disk: a failed save, a conflict, typed text that another
+ * editor has replaced, or a draft that's only in the browser.
  */
 import { computed, shallowRef, watchEffect } from "vue";
 import { listDraftsToImport, settleDraft } from "../../files/disk/browser-drafts.ts";
@@ -16,6 +16,8 @@ import VersionChoice from "./version-choice.vue";
 const { store, files } = defineProps<{ store: DiskStore; files: LearnerFiles; isShown: boolean }>();
 const emit = defineEmits<{ chosen: [] }>();
 const { name, folder, texts, onDisk, snapshot, conflicts, problem, isSaved, lastBackup, hasCourseChanged } = store;
+const { overwritten } = files;
+const backupFolder = computed(() => lastBackup.value && folder.replace(/[^/]+$/, lastBackup.value));
 const drafts = shallowRef(listDraftsToImport(name));
 /** The files as they'd be after the import of the first draft. */
 const imported = computed(() => drafts.value[0] && new Map([...texts.value, ...drafts.value[0]]));
@@ -31,19 +33,30 @@ function settle(): void {
 
 function importDraft(draft: Files): void {
   settle();
-  files.replace(draft);
+  files.replace(draft, "opened");
   emit("chosen");
 }
 
 function declineDraft(draft: Files): void {
   settle();
-  files.keep(draft);
+  files.keep(draft, "declined");
 }
 
 function resolve(winner: "page" | "disk"): void {
-  files.keep(winner === "page" ? onDisk.value : texts.value);
+  files.keep(winner === "page" ? onDisk.value : texts.value, "conflict");
+  if (winner === "disk") files.giveUp(conflicts.value);
   store.resolve(winner);
   emit("chosen");
+}
+
+function restoreOverwritten(): void {
+  files.restoreOverwritten();
+  emit("chosen");
+}
+
+function acceptOverwritten(): void {
+  overwritten.value = new Map();
+  lastBackup.value = "";
 }
 </script>
 
@@ -70,8 +83,16 @@ function resolve(winner: "page" | "disk"): void {
       <button type="button" @click="declineDraft(imported)">Keep the files on disk</button>
     </template>
   </VersionChoice>
+  <div v-else-if="overwritten.size > 0" class="news">
+    <p role="alert">
+      <strong>Another program replaced what you typed here in {{ [...overwritten.keys()].join(", ") }}.</strong>
+      Your text is kept in {{ (isSaved && backupFolder) || "a backup" }}, and under “Files”.
+    </p>
+    <button type="button" @click="restoreOverwritten()">Restore my text</button>
+    <button type="button" @click="acceptOverwritten()">Keep the version on disk</button>
+  </div>
   <p v-else-if="lastBackup" role="status">
-    There's a backup in {{ folder.replace(/[^/]+$/, lastBackup) }}.
+    There's a backup in {{ backupFolder }}.
     <button type="button" class="place" @click="lastBackup = ''">Got it</button>
   </p>
   <p v-if="files.starter.size > 0 && texts.size === 0 && snapshot.skipped.length === 0" class="news" role="alert">
