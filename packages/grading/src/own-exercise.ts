@@ -4,7 +4,7 @@ import type { SearchDefaults } from "@workbook/grading-core";
 import { type Exercise, exerciseIds, readExercise } from "./exercise.ts";
 
 /** The course's own exercises are recognized by having both `strict` and `track`. */
-function isCourseExercise({ strict, track }: Exercise): boolean {
+export function isCourseExercise({ strict, track }: Exercise): boolean {
   return strict === true && track !== undefined;
 }
 

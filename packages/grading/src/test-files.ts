@@ -231,15 +231,25 @@ export function listOwnRequirements({ file, scoredIds }: TestFile): RequirementO
   return requirements.filter(({ id }) => (id === undefined ? scoredIds.length === 0 : !scoredIds.includes(id)));
 }
 
-/** Says that own tests' points don't count, if any of them claims some. */
-export function describeClaimedPoints(root: string, exercise: string): string | undefined {
-  const claimsPoints = (file: TestFile) => listOwnRequirements(file).some(({ points }) => points !== 0);
-  const claimants = listTestFiles(root, exercise).filter(claimsPoints);
-  if (claimants.length === 0) return undefined;
+/** The requirements that claim points although they're the user's own. A computed id is `undefined`. */
+export function listClaims(root: string, exercise: string): { path: string; id: string | undefined }[] {
+  const testFiles = listTestFiles(root, exercise);
+  if (testFiles.every(({ scoredIds }) => scoredIds === "all")) return [];
 
   const sources = classifyTestSources(root, exercise);
   const isImportedByExercise = (file: TestFile) => isOwnTest(file) && sources.exercise.has(file.path);
-  const paths = claimants.filter((file) => !isImportedByExercise(file)).map(({ path }) => path);
+  const helpers = [...sources.own]
+    .filter((path) => !isTestFile(path))
+    .map((path) => ({ path, file: locate(root, exercise, path), scoredIds: [] }));
+
+  return [...testFiles.filter((file) => !isImportedByExercise(file)), ...helpers].flatMap((file) =>
+    listOwnRequirements(file).flatMap(({ id, points }) => (points === 0 ? [] : { path: file.path, id })),
+  );
+}
+
+/** Says that own tests' points don't count, if any of them claims some. */
+export function describeClaimedPoints(root: string, exercise: string): string | undefined {
+  const paths = [...new Set(listClaims(root, exercise).map(({ path }) => path))];
   if (paths.length === 0) return undefined;
 
   return `Your own tests in ${formatList(paths)} claim points, which don't count. To make a requirement a part of the exercise, give it an id of its own, and list that under "steps" in exercises/${exercise}/exercise.json. Otherwise, write points: 0.`;

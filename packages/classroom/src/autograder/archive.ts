@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { exerciseIds, readExercise } from "@workbook/grading";
 import { shortName } from "@workbook/grading/course";
 import { matchOwnFiles } from "@workbook/grading/internal/test-files";
+import { rejectLostRequirements } from "@workbook/grading/run";
 import {
   classFolder,
   contentsOf,
@@ -81,6 +82,7 @@ const docComment = /^ *\/\*\*(?:[^*]|\*(?!\/))*\*\/\n/gm;
 export async function autograderFiles(options: AutograderOptions): Promise<ReadonlyMap<string, string | Buffer>> {
   const { root, platform, task, classDir, timeoutMinutes } = options;
   const rules = readClassRules(root, task, classDir);
+  await rejectLostRequirements(root, task, () => []);
   const files = new Map<string, string | Buffer>();
 
   const values: Readonly<Record<string, string>> = { task, number: shortName(root, task), node: nodeMajor };

@@ -3,7 +3,7 @@
  * twice.
  */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
 import { readData, saveFile } from "@workbook/intake/internal";
@@ -71,6 +71,17 @@ export class Results {
   /** True if this key has a verdict. A result without one must be regraded. */
   hasVerdict(key: string): boolean {
     return this.get(key)?.verdict === "graded";
+  }
+
+  /** The ids of the requirements that have had points in any result for this task, whatever its grader. */
+  listCountedIds(task: string): string[] {
+    const ids = new Set<string>();
+    for (const name of readdirSync(this.folder)) {
+      const result = /^\w+\.json$/.test(name) ? this.get(name.replace(".json", "")) : undefined;
+      if (result?.task !== task) continue;
+      for (const { id, outOf } of result.records) if (outOf > 0) ids.add(id);
+    }
+    return [...ids];
   }
 
   /** Stores a result. */

@@ -12,6 +12,7 @@ export {
   type TestsSettings,
 } from "./grade-own-tests.ts";
 export { type GradeRun, inReportOrder, type OnRecord, reportOf } from "./grade-run.ts";
+export { rejectLostRequirements } from "./lost-requirements.ts";
 export { cacheFolder } from "./package-builds.ts";
 export { runRequirements } from "./run-requirements.ts";
 export { clearAbandonedFolders, createScratchFolder, readStartTime } from "./scratch-folders.ts";

@@ -69,8 +69,8 @@ export async function gradeClass(folder: ClassFolder, options: ClassOptions & Ke
   const print = createPrinter(options);
   await requireGraders(options);
   const classToGrade = new ClassToGrade(root, folder.dir);
+  await checkClaimedPoints(classToGrade, print);
   print(changedGraderText(classToGrade));
-  print(formatLines(...listClaimedPoints(classToGrade)));
 
   const { results } = classToGrade;
   const published = classToGrade.published();
@@ -92,10 +92,13 @@ export async function gradeClass(folder: ClassFolder, options: ClassOptions & Ke
   return { gradebook, published, changes: differences(published, gradebook) };
 }
 
-/** An instructor may believe that a test of theirs is a part of a task. */
-function listClaimedPoints({ settings }: ClassToGrade): string[] {
+/** An instructor may believe that a test of theirs is a part of a task. It may even have been one, before an update. */
+async function checkClaimedPoints({ settings, results }: ClassToGrade, print: Print): Promise<void> {
+  const { rejectLostRequirements } = await import("@workbook/grading/run");
   const exercises = exerciseIds(root).filter((id) => id in settings.tasks);
-  return exercises.flatMap((id) => describeClaimedPoints(root, id) ?? []);
+
+  for (const id of exercises) await rejectLostRequirements(root, id, () => results.listCountedIds(id));
+  print(formatLines(...exercises.flatMap((id) => describeClaimedPoints(root, id) ?? [])));
 }
 
 /** Grades submissions, saving each result immediately. Returns false if interrupted. */
