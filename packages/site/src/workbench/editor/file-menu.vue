@@ -168,7 +168,7 @@ function add(): void {
           <button type="button" @click="replace(version.files, 'restored', 'Restored the earlier version.')">
             Restore the version from {{ new Date(version.at).toLocaleString() }}
           </button>
-          {{ describeReason(version) }}
+          <p>{{ describeReason(version) }}</p>
           <details @toggle="comparedAt.add(version.at)">
             <summary>Compare (− now, + then)</summary>
             <FileChanges v-if="comparedAt.has(version.at)" :before="activeFiles.texts.value" :after="version.files" />
