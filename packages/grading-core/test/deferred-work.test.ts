@@ -94,12 +94,13 @@ it("a failure names the short pause that a timeout has overtaken", async () => {
 });
 
 describe("a goal that needs a poll while a message is in flight", () => {
-  const inquiry = defineCluster("inquiry", ({ works }: { readonly works: boolean }) => ({
+  const inquiry = defineCluster("inquiry", ({ works, pollsForever }: Record<"works" | "pollsForever", boolean>) => ({
     nodes: {
       worker: (ctx: Context) => ({
         onStart: () => ctx.setTimer("poll", 50),
         onTimer() {
           if (works) ctx.log.force("done");
+          if (pollsForever) ctx.setTimer("poll", 50);
         },
         onInquiry() {
           if (ctx.log.records.length > 0) ctx.decide("abort");
@@ -113,10 +114,12 @@ describe("a goal that needs a poll while a message is in flight", () => {
   it.each([
     { works: true, faults: none, status: "passed" },
     { works: true, faults: { ...none, timeouts: { client: 1 } }, status: "passed" },
+    { works: true, faults: none, status: "passed", pollsForever: true },
     { works: false, faults: none, status: "failed" },
-  ])("is $status if the poll works: $works, with the faults $faults.timeouts", async ({ works, faults, status }) => {
+    { works: false, faults: none, status: "failed", pollsForever: true },
+  ])("is $status if the poll works: $works (case %#)", async ({ works, faults, status, pollsForever = false }) => {
     const record = await createGrader(inquiry)(async ({ explore }) =>
-      expectResult(await explore(inquiry({ works }), { faults, sometimes: [aborts] })).toHold(),
+      expectResult(await explore(inquiry({ works, pollsForever }), { faults, sometimes: [aborts] })).toHold(),
     );
     expect(record.status).toBe(status);
   });

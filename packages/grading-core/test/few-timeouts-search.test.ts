@@ -15,10 +15,11 @@ type Params = {
   readonly hasBug: boolean;
 };
 
-/** Its bug shows only if it times out after all letters but one have arrived, in reverse order. */
+/** Its bug shows only if the letters arrive in reverse order, and it times out just before the last one. */
 class Collector {
   word = "";
   deadline = 0;
+  isDoomed = false;
   readonly ctx: Context;
   readonly params: Params;
 
@@ -33,6 +34,8 @@ class Collector {
   }
 
   onLetter(_from: string, { letter }: { readonly letter: string }) {
+    if (this.isDoomed) this.ctx.decide("abort");
+
     const isDescending = this.word === "" || letter < this.word.at(-1)!;
     this.word = isDescending ? this.word + letter : "-";
   }
@@ -40,7 +43,7 @@ class Collector {
   onTimer() {
     if (this.ctx.now() < this.deadline) return this.ctx.setTimer("tick", this.params.tickMs);
 
-    if (this.params.hasBug && this.word === "gfedcb") this.ctx.decide("abort");
+    this.isDoomed ||= this.params.hasBug && this.word === "gfedcb";
     this.ctx.emit("timeout");
     this.onStart();
   }

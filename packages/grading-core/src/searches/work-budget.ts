@@ -31,7 +31,7 @@ const executionsForReduction = 10_000;
  * `sleepless-search.ts`, `few-timeouts-search.ts` and `countdown-search.ts`.
  * A deeper search gets little, because most unfinished code has one.
  */
-const sideScales = { witnesses: 1, sleepless: 1, fewTimeouts: 1, countdowns: 1, deeper: 0.1 };
+const sideScales = { witnesses: 1, sleepless: 1, fewTimeouts: 1, countdowns: 1, deeper: 0.1, polls: 0.1 };
 type SideSearch = keyof typeof sideScales;
 
 /** One per requirement, so that the order of requirements doesn't matter. */

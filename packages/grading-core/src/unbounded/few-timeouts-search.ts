@@ -23,8 +23,8 @@ import type { TargetExecutor } from "../platform.ts";
 import type { WorkBudget } from "../searches/work-budget.ts";
 import { confirmViolation, searchInvariants } from "./guessed-search.ts";
 
-/** Each further one about doubles the states. */
-const timeoutsPerRun = 2;
+/** The timeouts in a run that aren't early. Each further one about doubles the states. */
+export const timeoutsPerRun = 2;
 /** Longer than any deadline of a protocol. */
 const jumpMs = 1e9;
 /** A longer countdown can't be confirmed as one timeout. */

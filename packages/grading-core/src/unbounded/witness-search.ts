@@ -9,6 +9,7 @@ import { readClassName } from "@workbook/harness/internal";
 import { platform } from "../platform.ts";
 import type { Search } from "../searches/search-log.ts";
 import { exploreWithin, type WorkBudget } from "../searches/work-budget.ts";
+import { timeoutsPerRun } from "./few-timeouts-search.ts";
 import type { SearchSpec } from "./long-run.ts";
 
 interface WitnessQuery {
@@ -90,14 +91,18 @@ export async function hasDeeperWitness(
   cluster: Cluster,
   options: ExploreOptions,
 ): Promise<boolean> {
-  const { drops, timeouts } = options.faults;
-  const multiplied = { ...options.faults, drops: deepen(drops), timeouts: deepen(timeouts) };
-  const hasTimeoutsEverywhere = typeof timeouts === "number" && timeouts > 0;
-  const attempts = [multiplied, ...(hasTimeoutsEverywhere ? [] : [{ ...options.faults, timeouts: deepening }])];
+  const { faults } = options;
+  const multiplied = { ...faults, drops: deepen(faults.drops), timeouts: deepen(faults.timeouts) };
+  const isDeeper = !isSame({ ...multiplied }, { ...faults });
+  if (isDeeper && (await searchForWitness(budget, cluster, { ...options, faults: multiplied })).isFound) return true;
 
-  for (const faults of attempts) {
-    if (isSame({ ...faults }, { ...options.faults })) continue;
-    if ((await searchForWitness(budget, cluster, { ...options, faults })).isFound) return true;
+  const hasTimeoutsEverywhere = typeof faults.timeouts === "number" && faults.timeouts > 0;
+  if (hasTimeoutsEverywhere) return false;
+
+  // An endless wait keeps a search from ever getting to its faults, so the second attempt cuts it short.
+  for (const timeouts of [Infinity, timeoutsPerRun]) {
+    const polling = { ...options, faults: { ...faults, timeouts: deepening }, bound: { timeouts } };
+    if ((await searchForWitness(budget.for("polls"), cluster, polling)).isFound) return true;
   }
   return false;
 }
@@ -121,7 +126,8 @@ async function searchForWitness(budget: WorkBudget, cluster: Cluster, options: E
   const startWork = budget.searched;
   const share = budget.allowSearch();
   const { nonBlocking: _nonBlocking, ...conditions } = options;
-  const witnessOptions = { ...conditions, always: watchers, eventually: [], possible: [], bound: { states: share } };
+  const bound = { states: share, timeouts: options.bound?.timeouts ?? Infinity };
+  const witnessOptions = { ...conditions, always: watchers, eventually: [], possible: [], bound };
   const { outcome, missed } = await exploreWithin(budget, cluster, witnessOptions, { isObsolete: () => isFound });
 
   const hasSpentBudget = outcome !== "exhausted" && budget.searched - startWork >= share;
