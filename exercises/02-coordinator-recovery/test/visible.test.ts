@@ -176,6 +176,14 @@ requirement(
       always: [constantVote],
     });
     expect(askedAgain).toHold();
+
+    // A Yes doesn't always end in a commit. Here p1 can crash before or after it learns of the abort.
+    const besideANo = await explore(coordinatorRecovery({ votes: ["yes", "no"] }), {
+      network: "multiset",
+      faults: crashOfAParticipant,
+      always: [noDecisionInDoubt, agreement, finality],
+    });
+    expect(besideANo).toHold();
   },
 );
 
@@ -221,6 +229,23 @@ requirement(
   },
 );
 
+/** A restarted participant asks again if its inquiry is lost, and a restarted coordinator answers with either outcome. */
+async function checkRetryAfterRestart({ explore }: RequirementTools): Promise<void> {
+  const askerRestarts = await explore(coordinatorRecovery({ votes: ["yes", "no"] }), {
+    network: "multiset",
+    faults: { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 }, drops: { "p1->p2": 1 } },
+    eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])],
+  });
+  expect(askerRestarts).toHold();
+
+  const coordinatorRestarts = await explore(coordinatorRecovery({ votes: allYes(1) }), {
+    network: "multiset",
+    faults: { ...crashOfTheCoordinator, drops: { "coordinator->p1": 1 } },
+    eventually: [everyInquiryAnswered],
+  });
+  expect(coordinatorRestarts).toHold();
+}
+
 requirement(
   "an in-doubt participant learns the decision from any node that knows it or hasn't voted",
   {
@@ -230,7 +255,8 @@ requirement(
     mutant: "asks-the-coordinator-alone",
     hint: "whom-to-ask",
   },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     const withRestart = { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 } };
     const withLoss = { ...none, crashes: { coordinator: 1 }, drops: 1 };
     const oneNo: YesOrNo[] = [...allYes(3), "no"];
@@ -251,6 +277,8 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    await checkRetryAfterRestart(tools);
   },
 );
 

@@ -93,6 +93,9 @@ requirement(
     await checkSlowReplies(tools, failsAt(2, 2), goesBack);
     await checkTrips(tools, [...patternsUpTo(5), stubborn(9)], "says", goesBack);
     await checkEndlessFailures(tools);
+
+    // A retry needs the step's result just as the first attempt does.
+    await checkTrips(tools, [stubborn(2)], "says", () => ({ always: [undoesItsOwnResult] }));
   },
 );
 

@@ -14,7 +14,7 @@ import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import { noDeadlock, noLockLeak, noStarvation } from "@workbook/properties";
 import { expect } from "vitest";
-import { store, storeWithOldCopies } from "#given/cluster.ts";
+import { store, storeWithOldCopies, storeWithVeto } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { keepsItsVote, learnsTheDecision, sparesTheReader } from "./decisions.ts";
 import { checkAbortAfterYes, checkOrphanedLock, checkReplay } from "./directed-runs.ts";
@@ -22,7 +22,7 @@ import { checkEqualValues } from "./equal-values.ts";
 import { allAreOver, commits, finds, forcesNothing, oneAnswer, strictlySerializable } from "./history.ts";
 import { forcesBeforeYes, logsTheCommit } from "./logging.ts";
 import { repliesAgain } from "./retries.ts";
-import { checkUnderEach, crashes, crashOfEach, serializable } from "./serializable.ts";
+import { checkUnderEach, crashes, crashOfEach, type StoreSearch, serializable } from "./serializable.ts";
 import { wishes as lockRequests } from "./waits.ts";
 
 interface Workload {
@@ -101,10 +101,29 @@ requirement(
     // A transaction that reads its own write keeps its exclusive lock.
     await serializable(tools, { transactions: "w x 1, r x, w z 1 | r x, r z" });
 
+    // If the writer waits, it can't go ahead as soon as one reader ends, because the other still has its lock. The
+    // writer is the oldest transaction for wait-die, and the youngest for wound-wait.
+    for (const transactions of ["w x 1 | r x, r x | r x, abort", "r x, abort | r x, r x | w x 1"])
+      await serializable(tools, { transactions });
+
     // An abort releases both kinds of locks.
     await checkReads(tools, { transactions: "r x, w z 1, abort", last: "w x 2, r z" }, "T2", null);
   },
 );
+
+/** A votes Yes, and a scripted B votes No. Despite these faults, A learns of the abort, and nobody sees the write. */
+async function checkAbortInDoubt(
+  { explore }: RequirementTools,
+  { faults, ...reader }: Pick<StoreSearch, "faults" | "last">,
+): Promise<void> {
+  const result = await explore(storeWithVeto({ transactions: "w x 1, w y 1", ...reader }), {
+    network: "multiset",
+    faults: { ...none, ...faults },
+    always: [strictlySerializable],
+    eventually: [learnsTheDecision("A")],
+  });
+  expect(result).toHold();
+}
 
 requirement(
   "a restarted shard recovers its commits and Yes votes, and allows no dirty write (G0)",
@@ -116,6 +135,7 @@ requirement(
     const inDoubt = { transactions: "w x 1, w y 1", faults: crashes({ A: 1 }) };
     await serializable(tools, { ...inDoubt, goals: [learnsTheDecision("A")] });
     await serializable(tools, { ...inDoubt, last: "r x" });
+    await checkAbortInDoubt(tools, { faults: crashes({ A: 1 }), last: "r x" });
 
     const workload = { transactions: "w x 1, w y 1 | w x 2, w y 2", last: "r x | r y" };
     // Both transactions use A first, so a crash of A doesn't cover a crash of B, which gets its own search below.
@@ -198,6 +218,10 @@ requirement(
     // A client that has missed a reply retries, and gets it again.
     const lostReply = { faults: { drops: { "A->T1": 1 } }, invariants: [repliesAgain("A", "T1")] };
     for (const transactions of ["r x", "w x 1"]) await serializable(tools, { transactions, ...lostReply });
+
+    // The missed reply can be a refusal. The retry needs a reply too, and mustn't get past the lock.
+    const lostRefusal = { drops: { "A->T1": 1, "A->T2": 1 } };
+    await serializable(tools, { transactions: "r x, w x 1 | r x, w x 2", faults: lostRefusal });
 
     await checkOrphanedLock(tools);
 
@@ -282,6 +306,7 @@ async function checkInquiries(tools: RequirementTools): Promise<void> {
   const goals = [learnsTheDecision("B")];
   await serializable(tools, { transactions, goals, faults: { drops: { "manager->B": Infinity } } });
   await serializable(tools, { transactions, goals, faults: { ...crashes({ B: 1 }), drops: { "B->manager": 1 } } });
+  await checkAbortInDoubt(tools, { faults: { drops: { "manager->A": Infinity } } });
 
   // The manager forgets the vote, and the client stays down, so nobody starts another one.
   const abandoned = await tools.explore(store({ transactions }), {

@@ -74,7 +74,12 @@ requirement(
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: none,
-        always: [nobodyAborts, threeRounds("coordinator", names(votes)), messagesAtMost(6 * votes.length)],
+        always: [
+          nobodyAborts,
+          threeRounds("coordinator", names(votes)),
+          messagesAtMost(6 * votes.length),
+          stableInTime,
+        ],
         sometimes: [everybody(sometimes, "commit")],
         eventually: [everybodyDecides(eventually), messagesSent(eventually, 6 * votes.length)],
       });
@@ -270,12 +275,14 @@ requirement(
     expect(late).toHold();
 
     // The other node may stay down, so the restarted one has only its log to go on.
-    const fromTheLog = await explore(threePhaseCommit({ votes: ["yes"] }), {
-      network,
-      faults: { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: 1 },
-      eventually: [whoIsFreeAborts, stillKnows("coordinator"), stillKnows("p1")],
-    });
-    expect(fromTheLog).toHold();
+    for (const votes of assignments(1)) {
+      const fromTheLog = await explore(threePhaseCommit({ votes }), {
+        network,
+        faults: { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: 1 },
+        eventually: [whoIsFreeAborts, stillKnows("coordinator"), stillKnows("p1")],
+      });
+      expect(fromTheLog).toHold();
+    }
   },
 );
 

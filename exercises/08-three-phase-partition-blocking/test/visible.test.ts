@@ -229,15 +229,18 @@ async function checkTermination(explore: RequirementTools["explore"]): Promise<v
   }
 }
 
-/** The only participant restarts. It has to decide, even if it crashed between logging a decision and reporting it. */
+/** p1 restarts. It has to decide, even if it crashed between logging a decision and reporting it. */
 async function checkRestartedDecides({ explore }: RequirementTools): Promise<void> {
-  const result = await explore(quorumCommit({ votes: allYes(1), commit: 1, abort: 1 }), {
-    network: "multiset",
-    faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } },
-    always: [agreement, finality],
-    eventually: [everybodyDecides(eventually, ["p1"])],
-  });
-  expect(result).toHold();
+  // The decision is a commit, an abort after its own No, or an abort after its Yes.
+  for (const votes of [["yes"], ["no"], ["yes", "no"]] as const) {
+    const result = await explore(quorumCommit({ votes, commit: votes.length, abort: 1 }), {
+      network: "multiset",
+      faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } },
+      always: [agreement, finality],
+      eventually: [everybodyDecides(eventually, ["p1"])],
+    });
+    expect(result).toHold();
+  }
 }
 
 /** A participant whose vote is No crashes, before or after it is asked. */

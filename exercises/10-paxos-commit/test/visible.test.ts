@@ -365,8 +365,25 @@ requirement(
 
     await checkRepeatedLosses(explore);
     await checkWhoIsRetried(explore);
+    await checkRestartAfterAborted(explore);
   },
 );
+
+/** A resource manager that has voted `aborted` has to decide too, even if it crashes and misses the outcome. */
+async function checkRestartAfterAborted(explore: RequirementTools["explore"]): Promise<void> {
+  for (const { votes, crashes } of [
+    { votes: ["aborted", "prepared"], crashes: { rm1: 1 } },
+    { votes: ["prepared", "aborted"], crashes: { rm2: 1 } },
+  ] as const) {
+    const result = await explore(paxosCommit({ votes, f: 0, ballots: ["l0", "l0"], active: 1 }), {
+      network: "multiset",
+      faults: { ...none, crashes, restarts: crashes, drops: 1 },
+      always: [...consistent(votes, 1), nobodyCommits],
+      eventually: [everybodyDecides(eventually, namesOf(votes))],
+    });
+    expect(result).toHold();
+  }
+}
 
 /** Every waiting node retries, and its retries go to the spare acceptor too. */
 async function checkWhoIsRetried(explore: RequirementTools["explore"]): Promise<void> {

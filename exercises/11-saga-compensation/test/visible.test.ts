@@ -121,6 +121,9 @@ requirement(
 
     // However often a service is busy, the coordinator retries, and its log stays within the limit.
     await checkEndlessBusy(tools, logLimit);
+
+    // The retry that follows a `busy` can be lost like any other request, and so can its reply.
+    await checkOrders(tools, environments(["ship-decides", "charge-decides"], 1), { ...none, drops: 1 });
   },
 );
 

@@ -92,6 +92,16 @@ requirement(
     // A restarted service publishes the whole event, and then stops.
     const republishing = [orderIsUnchanged, comesToRest("restarted")];
     await checkShop(tools, { fates: ["well"], cancels: false }, inventoryCrashes, [], ...republishing);
+
+    // It also stops if that event is a rejection.
+    for (const { fate, service } of [
+      { fate: "out of stock", service: "inventory" },
+      { fate: "no money", service: "payment" },
+      { fate: "undeliverable", service: "shipping" },
+    ] as const) {
+      const faults = withRestarts({ [service]: 1 });
+      await checkShop(tools, { fates: [fate], cancels: false }, faults, [], comesToRest("restarted"));
+    }
   },
 );
 

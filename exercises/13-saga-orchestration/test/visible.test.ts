@@ -17,8 +17,8 @@ import { expect } from "vitest";
 import { orders, patience } from "#given/cluster.ts";
 import type { Fate } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
-import { triesAll } from "./chances.ts";
-import { deadLetters, everyPoisonedSagaIsLeft as poisonedSagasReachOperator } from "./dead-letters.ts";
+import { capped, triesAll } from "./chances.ts";
+import { deadLetters, overIsOver, everyPoisonedSagaIsLeft as poisonedSagasReachOperator } from "./dead-letters.ts";
 import { crashes, early, healingMs, poisoned } from "./faults.ts";
 import { backsOff, pausesBeforeRetry } from "./pauses.ts";
 import { resumesTogether } from "./resumption.ts";
@@ -126,10 +126,24 @@ const repeatedBegins = [
   { fate: "release poisoned", statuses: ["compensating"] },
 ] as const;
 
+/** A duplicate `begin` returns the true status after a restart too, however the saga ends. */
+async function checkBeginAfterRestart({ explore }: RequirementTools): Promise<void> {
+  for (const fate of ["well", "reserve refused", "reserve poisoned"] as const) {
+    const result = await explore(orders({ fates: [fate], inquiries: 2, by: "begin" }), {
+      network: "multiset",
+      faults: crashes(1),
+      always: safety([fate], crashes(1)),
+    });
+    expect(result).toHold();
+  }
+}
+
 requirement(
   "the status that a client receives is always true",
   { id: "status", points: 10, concept: "state machine", mutant: "stores-after-commanding", hint: "the-status" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
+
     // A crash loses the messages that are in flight to the orchestrator, so only a second inquiry can arrive right
     // after a restart.
     for (const { fate, inquiries, faults, statuses } of [
@@ -147,6 +161,8 @@ requirement(
         statuses: ["running", "compensating", "compensated"],
       },
       { fate: "ship refused", inquiries: 1, faults: crashes(1), statuses: ["running", "compensating", "compensated"] },
+      // This saga has nothing to undo, but a crash still mustn't take back its status.
+      { fate: "reserve refused", inquiries: 2, faults: crashes(1), statuses: [] },
       // The orchestrator may compensate a step that took effect but was never answered.
       { fate: "well", inquiries: 1, faults: { ...none, ...early(maxAttempts) }, statuses: ["running", "completed"] },
       { fate: "reserve poisoned", inquiries: 2, faults: crashes(1), statuses: ["running", "dead"] },
@@ -179,6 +195,8 @@ requirement(
       eventually: [allEndAsFated(["well"])],
     });
     expect(earlyInquiry).toHold();
+
+    await checkBeginAfterRestart(tools);
   },
 );
 
@@ -238,6 +256,37 @@ async function checkRetries({ explore }: RequirementTools): Promise<void> {
     eventually: [allEndAsFated(["well"])],
   });
   expect(silent).toHold();
+
+  // An attempt counts even if its reply is lost.
+  const alwaysSilent = await explore(orders({ fates: ["well"], inquiries: 0 }), {
+    network: "multiset",
+    faults: { ...none, drops: { "inventory->orchestrator": maxAttempts } },
+    always: [capped],
+  });
+  expect(alwaysSilent).toHold();
+}
+
+/** A crash loses the client's second `begin`, so its retry can find the saga dead. That mustn't start it again. */
+async function checkBeginWhenDead({ explore }: RequirementTools): Promise<void> {
+  const result = await explore(orders({ fates: ["reserve poisoned"], inquiries: 1, by: "begin" }), {
+    network: "multiset",
+    faults: crashes(1),
+    always: [overIsOver],
+  });
+  expect(result).toHold();
+}
+
+/** A restarted orchestrator retries a compensation too, and its dead letter survives the crash. */
+async function checkCompensationAfterRestart({ explore }: RequirementTools): Promise<void> {
+  for (const fate of ["refund poisoned", "release poisoned"] as const) {
+    const result = await explore(orders({ fates: [fate], inquiries: 0 }), {
+      network: "multiset",
+      faults: crashes(1),
+      always: safety([fate], crashes(1)),
+      eventually: [poisonedSagasReachOperator([fate])],
+    });
+    expect(result).toHold();
+  }
 }
 
 requirement(
@@ -276,5 +325,7 @@ requirement(
     expect(result).toHold();
 
     await checkRetries(tools);
+    await checkCompensationAfterRestart(tools);
+    await checkBeginWhenDead(tools);
   },
 );

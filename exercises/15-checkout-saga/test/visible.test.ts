@@ -236,6 +236,7 @@ requirement(
     const lostStatus = { drops: { "orchestrator->customers": 1 }, timeouts: { customers: 1 } };
     const faults = { crashes: orchestrator, restarts: orchestrator, ...lostStatus };
     await checkCheckout(tools, "ann book home", { faults, ends: ["completed"] });
+    await checkCheckout(tools, "ann book home", { faults, books: 0, ends: ["out of stock"] });
 
     // The customer crashes and never restarts, so only its log can remind a restarted orchestrator of the order.
     const result = await tools.explore(checkout({ orders: "ann book nowhere", books: 1 }), {
