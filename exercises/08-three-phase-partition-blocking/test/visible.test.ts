@@ -232,7 +232,8 @@ async function checkTermination(explore: RequirementTools["explore"]): Promise<v
 /** p1 restarts. It has to decide, even if it crashed between logging a decision and reporting it. */
 async function checkRestartedDecides({ explore }: RequirementTools): Promise<void> {
   // The decision is a commit, an abort after its own No, or an abort after its Yes.
-  for (const votes of [["yes"], ["no"], ["yes", "no"]] as const) {
+  const voteLists: YesOrNo[][] = [["yes"], ["no"], ["yes", "no"]];
+  for (const votes of voteLists) {
     const result = await explore(quorumCommit({ votes, commit: votes.length, abort: 1 }), {
       network: "multiset",
       faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } },
