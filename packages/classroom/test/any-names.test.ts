@@ -189,9 +189,8 @@ async function expectOwnWork(dir: string, from: string, listed: readonly Person[
   );
   const header = "Student,ID,SIS User ID,SIS Login ID,Section,Two-phase commit (7)\n    Points Possible,,,,,20\n";
   writeFiles(dir, { "download.csv": header + gradebook.join("") });
-  const returned = lastCells(
-    fillGradebook(data, "canvas", join(dir, "download.csv"), () => {}).serialize(() => true).bytes,
-  );
+  const table = fillGradebook(data, "canvas", join(dir, "download.csv"), () => {});
+  const returned = lastCells(table.serialize(table.cells));
   for (const { id, hasWork } of listed) expect([id, returned.get(id)]).not.toEqual([id, hasWork ? "0" : full]);
 }
 

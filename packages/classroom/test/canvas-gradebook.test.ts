@@ -79,13 +79,13 @@ describe("students", () => {
     expect(lastCells(returned(table(...rows)))).toEqual([]);
   });
 
-  test("keep their Canvas grade, except a zero for work that isn't due", () => {
+  test("keep an excuse, and Canvas's grade for work that isn't due", () => {
     const rows = ['"Lee, Bo",501,1002,bo,A,EX', '"Müller, Zoë",502,1001,zoe,A,N/A', '"Day, Cy",503,1003,cy,A,7'];
     expect(lastCells(returned(table(...rows)))).toEqual(["EX", "N/A", "0"]);
     const missing = students.map(({ id }) => ({ student: id, task: first, status: "missing" as const }));
     const early = classToExport({ students, tasks: { [first]: future }, grades: missing });
     const zero = [rows[0]!, rows[1]!.replace("N/A", "0.00"), rows[2]!];
-    expect(lastCells(returned(table(...zero), {}, early))).toEqual(["EX", "", "7"]);
+    expect(lastCells(returned(table(...zero), {}, early))).toEqual(["EX", "0.00", "7"]);
   });
 });
 

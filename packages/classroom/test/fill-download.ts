@@ -18,6 +18,6 @@ export function fillDownload(dir: string, kind: GradebookKind | "worksheet", fil
 
   const table =
     kind === "worksheet" ? fillWorksheet(data, data.tasks[0]!, file, tell) : fillGradebook(data, kind, file, tell);
-  const { bytes } = table.serialize(() => true);
+  const bytes = table.serialize(table.cells);
   return { ...table, bytes, text: bytes.toString() };
 }

@@ -1,6 +1,6 @@
 /**
- * Gradebooks come back from an export as they were downloaded, to the byte, with points where they belong. Canvas and
- * Moodle read only UTF-8, so a download that a spreadsheet has saved in another encoding comes back in UTF-8.
+ * Gradebooks come back from an export as they were downloaded, to the byte, with points where they belong. Except for
+ * Brightspace, a download in another encoding comes back in UTF-8.
  *
  * @module-tag thorough
  */
@@ -54,8 +54,9 @@ type Form = readonly [encoding: string, addBOM: boolean, separator: string];
 
 /** The form that the platform reads. */
 function readable(platform: keyof typeof returned, [encoding, addBOM, separator]: Form): Form {
-  if (platform === "blackboard" || platform === "brightspace") return [encoding, addBOM, separator];
-  return ["utf-8", addBOM && encoding === "utf-8", platform === "canvas" && separator === "\t" ? "," : separator];
+  if (platform === "brightspace") return [encoding, addBOM, separator];
+  const needsCommas = platform === "blackboard" || (platform === "canvas" && separator === "\t");
+  return ["utf-8", addBOM && encoding === "utf-8", needsCommas ? "," : separator];
 }
 
 const platforms = Object.keys(returned) as (keyof typeof returned)[];
@@ -95,10 +96,6 @@ it("the instructor is warned that Moodle's gradebook does not say what an assign
 
 it.each([
   ["an item that only the gradebook has", "First name,ID number,Two-phase commit (Real)\nBo,702,<->10>\n"],
-  [
-    "other forms and comments behind the points, in any language",
-    "Nombre,Número de ID,Tarea: Two-phase commit (Real),Tarea: Two-phase commit (Letra),Tarea: Two-phase commit (Comentarios)\nBo,702,<->10>,-,\n",
-  ],
   ["signs of other scripts", "名,学号,作业：Two-phase commit (实际分数)\nBo,702,<->10>\n"],
 ])("a gradebook of Moodle can have %s", (_, text) => {
   const withChoice = (choice: string) => text.replace(/<([^<>]*)>([^<>]*)>/, choice);
@@ -106,10 +103,32 @@ it.each([
   expect(returned.moodle().text).toBe(withChoice("$2"));
 });
 
+it.each([
+  [
+    "moodle",
+    "Nombre,Número de ID,Tarea: Two-phase commit (Real)<,Tarea: Two-phase commit (Letra),Tarea: Two-phase commit (Comentarios)>,Última descarga",
+    "Bo,702,10<,B,bien>,1583000000",
+  ],
+  [
+    "blackboard",
+    "Last Name,Kullanıcı,Student ID<,Total [Total Pts: up to 40 Score] |5>,Two-phase commit [Total Pts: 20 Score] |17<,Feedback to Learner>",
+    "Ek,bek,702<,3>,10<,good>",
+  ],
+  [
+    "brightspace",
+    "OrgDefinedId<,Essay Text Grade,Essay Points Grade>,Two-phase commit Points Grade,End-of-Line Indicator",
+    "#702<,good,7>,10,#",
+  ],
+] as const)("an upload for %s has no other grades or comments", (platform, header, row) => {
+  const text = `${header}\n${row}\n`;
+  writeFileSync(file, text.replace(/[<>]/g, ""));
+  expect(returned[platform]().text).toBe(text.replace(/<.*?>/g, ""));
+});
+
 it("a Moodle column can be named without its display type", () => {
   writeFileSync(file, "First name,ID number,Assignment: Homework 1 (Real),Quiz: Homework 1 (Real)\nBo,702,-,-\n");
   const { text } = fillDownload(dir, "moodle", file, { columns: { [task]: "Quiz: Homework 1" } });
-  expect(text).toContain("\nBo,702,-,10\n");
+  expect(text).toContain("ID number,Quiz: Homework 1 (Real)\nBo,702,10\n");
 });
 
 it.each([

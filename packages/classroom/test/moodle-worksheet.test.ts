@@ -1,5 +1,5 @@
 /** Grades and feedback for assignments in Moodle. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { createTempFolder, writeFiles } from "@workbook/test-kit";
@@ -64,7 +64,7 @@ describe("a grading worksheet", () => {
   test("keeps identifiers, addresses and comments, and takes points in any language", () => {
     const table = fill(worksheet);
     const [before, after] = [worksheet, table.text].map((text) => parse(text) as string[][]);
-    const points = ["Bewertung", "8.5", "5,00", "0"];
+    const points = ["Bewertung", "8.5", "5,00", "0.000001"];
     expect(after).toEqual(before!.map((row, index) => row.with(4, points[index]!)));
     expect(table).toMatchObject({
       absent: ["dan"],
@@ -72,10 +72,18 @@ describe("a grading worksheet", () => {
     });
   });
 
-  test("keeps a zero for which the class has no points, since Moodle skips empty cells", () => {
-    const zero = worksheet.replace('"5,00"', '"0,00"');
-    const table = fill(zero);
-    expect(table.text).toContain('Bob Fox,bob@example.org,Abgegeben,"0,00"');
+  test("leaves out comments and marks, which the import would take for changes", () => {
+    const { text } =
+      fill(`ID,"Vollständiger Name",Status,"Bewerter/in 1",Bewertung,Bestwertung,"Bewertung kann geändert werden","Zuletzt geändert (Bewertung)","Feedback als Kommentar"
+"Teilnehmer/in 71","Ann Lee",Abgegeben,3,,20,Ja,-,Gut\n`);
+    expect(
+      text,
+    ).toBe(`ID,"Vollständiger Name",Status,Bewertung,Bestwertung,"Bewertung kann geändert werden","Zuletzt geändert (Bewertung)"
+"Teilnehmer/in 71","Ann Lee",Abgegeben,17,20,Ja,-\n`);
+  });
+
+  test.each(["No", "Nein", "Não", "否"])("has a locked grade where it says %s", (word) => {
+    expect(fill(worksheet.replace("Ja", word)).cells.map(({ isLocked }) => isLocked)).toEqual([true, false, false]);
   });
 
   test("can have empty rows, which a spreadsheet adds", () => {
@@ -106,6 +114,24 @@ describe("a grading worksheet", () => {
 
     expect(files.map((file) => basename(file))).toEqual([`${first}.csv`, `${first}-2.csv`, `${first}-feedback.zip`]);
     expect(files.slice(0, 2).filter((file) => readFileSync(file, "utf8").includes("Ann L."))).toHaveLength(1);
+  });
+
+  test("leaves a student to the newer worksheet of a group", async () => {
+    const [header = "", ann = ""] = worksheet.split("\n");
+    const folder = classFolder(classToExport(description));
+    const downloads = writeFiles(createTempFolder(), {
+      "Grades-DS-Two-phase commit-9.csv": worksheet,
+      "Grades-DS-Two-phase commit-Red-9.csv": `${header}\n${ann.replace(",,", ",8.5,")}\n`,
+    });
+    const roster = readFileSync(folder.roster);
+    for (const [index, name] of readdirSync(downloads).sort().entries()) {
+      utimesSync(join(downloads, name), 1e9 + index, 1e9 + index);
+      takeTables(folder, [join(downloads, name)]);
+      writeFileSync(folder.roster, roster);
+    }
+
+    const { uploads } = await fillTables(folder);
+    expect(uploads.flatMap(({ table }) => table?.changes.map(({ student }) => student) ?? [])).toEqual(["cyd"]);
   });
 
   test("of anonymous students who handed in elsewhere has no rows, with a reason", () => {

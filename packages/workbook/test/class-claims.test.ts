@@ -38,7 +38,7 @@ test.each(["Manual Posting (scores hidden from instructors)", "Manual Posting (P
     expect(points()).toEqual([10, null]);
     expect(reasons()[0]).toEqual([]);
     expect(problems).toEqual([expect.stringContaining("hides the scores of Warm-up (2)")]);
-    expect(read("exports/canvas-gradebook.csv")).toMatch(/Ann",501,,A,10\n$/);
+    expect(read("exports/canvas-gradebook.csv")).not.toContain("Ann");
   },
 );
 

@@ -132,6 +132,6 @@ test("if no grade differs, the command says so, and the feedback still has every
   const pages = unzipSync(readFileSync(join(dir, "exports", "canvas", `${first}-feedback.zip`)));
 
   expect([listRows(), Object.keys(pages).length]).toEqual([[], 3]);
-  expect(out).toContain("is not needed: no grade differs from your download");
+  expect(out).toContain("is not needed: it has no change to import");
   expect(out).toContain("This file is based on your download of 2020-03-11");
 });

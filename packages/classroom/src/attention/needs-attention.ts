@@ -32,7 +32,7 @@ import { createCopyDetector } from "../copies/copies.ts";
 import { listIdenticalWork } from "../copies/identical-work.ts";
 import type { FilledCell, FilledColumn, ReturnedTable } from "../exports/fill-table.ts";
 import { fillKeptTables } from "../exports/kept-tables.ts";
-import { indexCells, listReplacedEdits } from "../exports/platform-edits.ts";
+import { indexCells, planUpload } from "../exports/platform-edits.ts";
 import { describeLoadFailure } from "../feedback/results-files.ts";
 import type { Grade } from "../grade/gradebook.ts";
 import { computeLateness, createLookup, listAttempts } from "../grade/make-gradebook.ts";
@@ -86,7 +86,7 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
       ...(fall ? [fall] : []),
       ...checkEdition(one, data, fall),
       ...checkGrade(one, data, groups.get(fileKey(one))!),
-      ...listReplacedEdits(recordOf(student, task), cellsOf(student, task)),
+      ...cellsOf(student, task).flatMap((cell) => planUpload(recordOf(student, task), cell).reason ?? []),
       ...checkUpload(one, columns),
     ];
     if (!grade.override) reasons.push(...checkDueDate(one, data));

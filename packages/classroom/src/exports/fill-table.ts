@@ -3,15 +3,16 @@
  * in Moodle. Each platform imports the rows and columns that a file has, and leaves the others alone.
  */
 
+import { valueAt } from "@workbook/harness/internal";
 import { type GradebookForm, type Log, platforms } from "@workbook/intake/internal";
 import { excusedMark, listConfiguredColumns } from "../standings/excused.ts";
 import { type ClassData, exportedPoints, getStanding, worthOf } from "../standings/graded-class.ts";
 import {
   type Column,
-  canvasPersonColumns,
   chooseColumns,
   type DownloadedTable,
   findAssignmentColumns,
+  findFrameColumns,
   type GradebookKind,
   matchStudents,
   parseParticipant,
@@ -20,7 +21,14 @@ import {
   rejectDates,
   type Selection,
 } from "../tables/downloaded-table.ts";
-import { emptyGrade, findGradeColumn, matchRows, parseNumber } from "../tables/worksheet.ts";
+import {
+  emptyGrade,
+  findGradeColumn,
+  findWorksheetFrame,
+  isLocked,
+  matchRows,
+  parseNumber,
+} from "../tables/worksheet.ts";
 
 /** A column after the grades were written into it. */
 export interface FilledColumn {
@@ -35,7 +43,7 @@ export interface ReturnedTable {
   /** The path of the written file. */
   readonly file: string;
   readonly columns: readonly FilledColumn[];
-  /** The cells that the file is uploaded for. */
+  /** The cells that the file has. The platform takes each of them. */
   readonly changes: readonly FilledCell[];
   /** Students of the class who are not in the table. */
   readonly absent: readonly string[];
@@ -47,12 +55,10 @@ export interface ReturnedTable {
 
 /** A table before it is written. Its `file` is a name below the folder of exports. */
 export type FilledTable = Omit<ReturnedTable, "changes"> & {
-  /** The path of the download. */
-  readonly source: string;
   /** The cells whose value on the platform is known. */
   readonly cells: readonly FilledCell[];
-  /** Serializes the rows, and the tasks' columns, that have a cell which may change something on the platform. */
-  readonly serialize: (mayChange: (cell: FilledCell) => boolean) => { bytes: Buffer; changes: FilledCell[] };
+  /** Writes the rows and columns of these cells, which must fill a rectangle. */
+  readonly serialize: (cells: readonly FilledCell[]) => Buffer;
 };
 
 /** An empty cell has the text "", however the platform writes it. */
@@ -60,10 +66,13 @@ export interface FilledCell {
   readonly student: string;
   readonly task: string;
   readonly before: string;
+  /** Our points, or `before` if we have none. */
   readonly after: string;
-  readonly outOf: number;
-  /** True if it had our current points already. */
-  readonly isOurs: boolean;
+  readonly hasPoints: boolean;
+  /** The download has a status such as "Needs Grading" instead of a grade. */
+  readonly isUngraded: boolean;
+  readonly isLocked: boolean;
+  readonly column: Column;
 }
 
 /**
@@ -95,18 +104,17 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
     );
 
   const students = matchStudents(table, data.students, (row) => parsePerson(row, table.header, form));
-  const layout = { file: `${kind}-gradebook.csv`, columnByTask, students, separators: form.reads };
-  if (kind !== "canvas") return fillColumns(data, table, { ...layout, frame: allColumns });
-
   const idIndex = table.header.indexOf("ID");
   const frame: Selection = {
-    // These rows have the assignments' maximum points, and say how grades are posted.
-    hasRow: (row) => !students.has(row) && !row[idIndex]?.trim(),
-    // Canvas imports every cell that differs, so the old values of other assignments would overwrite newer ones.
-    hasColumn: (index) => canvasPersonColumns.includes(table.header[index] ?? ""),
+    // In Canvas, these rows have the assignments' maximum points, and say how grades are posted.
+    hasRow: (row) => kind === "canvas" && !students.has(row) && !row[idIndex]?.trim(),
+    hasColumn: findFrameColumns(table, kind),
   };
+  const layout = { file: `${kind}-gradebook.csv`, columnByTask, students, separators: form.reads, frame };
+  if (kind !== "canvas") return fillColumns(data, table, layout);
+
   const numbers = [...students].map(([row, student]) => [student, { number: row[idIndex]!, name: "" }] as const);
-  return { ...fillColumns(data, table, { ...layout, frame }), participants: new Map(numbers) };
+  return { ...fillColumns(data, table, layout), participants: new Map(numbers) };
 }
 
 /**
@@ -128,10 +136,9 @@ export function fillWorksheet(data: ClassData, task: string, file: string, tell:
 
   const columnByTask = new Map([[task, column]]);
   const layout = { file: `moodle/${task}.csv`, columnByTask, students, separators: platforms.moodle.gradebook.reads };
-  return { ...fillColumns(data, table, { ...layout, frame: allColumns }), participants };
+  const frame = { hasRow: () => false, hasColumn: findWorksheetFrame(table, column) };
+  return { ...fillColumns(data, table, { ...layout, frame }), participants };
 }
-
-const toText = (cell: string) => (emptyGrade.test(cell) ? "" : cell);
 
 /** Where the grades go in a table, and how to write it. */
 interface Layout {
@@ -145,24 +152,23 @@ interface Layout {
   readonly frame: Selection;
 }
 
-const allColumns: Selection = { hasRow: () => false, hasColumn: () => true };
-
 /** Writes the points of each task into its column, in the rows of these students. */
 function fillColumns(data: ClassData, table: DownloadedTable, layout: Layout): FilledTable {
   const { file, columnByTask, students } = layout;
   const filled = [...columnByTask].map(([task, column]) => fillColumn(data, table, task, column, students));
   const columns = filled.map(({ cells: _, ...column }) => column);
-  const allCells = filled.flatMap((column) => column.cells);
-  // A hidden cell doesn't tell what the platform has.
-  const cells = allCells.filter(({ task }) => !columnByTask.get(task)?.isHidden);
+  // A hidden cell doesn't tell what the platform has, and can't be imported.
+  const cells = filled.flatMap((column) => column.cells).filter(({ column }) => !column.isHidden);
   const matchedIds = new Set(students.values());
   const absent = data.students.map(({ id }) => id).filter((id) => !matchedIds.has(id));
 
-  const serialize = (mayChange: (cell: FilledCell) => boolean) => {
-    const changes = allCells.filter(mayChange);
-    return { changes, bytes: table.bytes(layout.separators, selectChanges(layout, changes)) };
+  const rowOf = new Map([...students].map(([row, student]) => [student, row]));
+  const serialize = (changes: readonly FilledCell[]) => {
+    for (const { student, column, after } of changes)
+      valueAt(rowOf, student)[column.index] = parseNumber(after) === 0 ? (column.zero ?? after) : after;
+    return table.bytes(layout.separators, selectChanges(layout, changes));
   };
-  return { file, source: table.file, columns, cells, absent, serialize };
+  return { file, columns, cells, absent, serialize };
 }
 
 function selectChanges({ columnByTask, students, frame }: Layout, changes: readonly FilledCell[]): Selection {
@@ -187,7 +193,7 @@ function fillColumn(
   column: Column,
   students: ReadonlyMap<string[], string>,
 ): FilledColumn & Pick<FilledTable, "cells"> {
-  const { index, name, limit = "", skipsExtraCredit, isHidden } = column;
+  const { index, name, limit = "", decimal, skipsExtraCredit } = column;
   if (limit !== "" && parseNumber(limit) === undefined)
     throw new Error(`${table.file}: ${name} is out of "${limit}", which is not a number; export the gradebook again`);
 
@@ -197,31 +203,30 @@ function fillColumn(
   const capped = [];
   const cells: FilledCell[] = [];
   for (const [row, student] of students) {
-    const before = row[index] ?? "";
-    const isExcused = !isHidden && excusedMark.test(before.trim());
+    const { before, isUngraded } = parseCell(row[index] ?? "");
+    const isExcused = excusedMark.test(before.trim());
     let points = isExcused ? undefined : exportedPoints(getStanding(data, student, task), outOf);
     if (skipsExtraCredit && points !== undefined && points > outOf) {
       capped.push({ student, points, max: outOf });
       points = outOf;
     }
 
-    const after = formatGradeCell(before, points, column);
-    row[index] = after;
-
-    const isOurs = points !== undefined && after === before;
-    cells.push({ student, task, outOf, isOurs, before: toText(before), after: toText(after) });
+    // Keep the same number in another format, such as `17.00`.
+    const after = points === undefined || parseNumber(before) === points ? before : `${points}`.replace(".", decimal);
+    const flags = { hasPoints: points !== undefined, isUngraded, isLocked: isLocked(row, column) };
+    cells.push({ student, task, before, after, column, ...flags });
   }
 
   return { task, column: name, cells, ...(capped.length > 0 && { capped }) };
 }
 
-/** The new text of a grade's cell. */
-function formatGradeCell(before: string, points: number | undefined, { decimal, skipsEmpty }: Column): string {
-  // The student has no grade yet, so clear a 0, which would suggest missed work. Keep any other value, because the
-  // instructor may have entered it on the platform.
-  if (points === undefined) return parseNumber(before) === 0 && !skipsEmpty ? "" : before;
+/** Blackboard shows a status while a submission waits for its grade, with an earlier attempt's score in parentheses. */
+const statusPattern = /^\s*(?:needs grading|needs marking|in progress)\s*$|^\s*\p{L}[^()]*\((?<score>[\d.,]+)\)\s*$/iu;
 
-  // Keep the same number in another format, such as `17.00`.
-  if (parseNumber(before) === points) return before;
-  return `${points}`.replace(".", decimal);
+function parseCell(text: string): Pick<FilledCell, "before" | "isUngraded"> {
+  const status = statusPattern.exec(text);
+  if (!status) return { before: emptyGrade.test(text) ? "" : text, isUngraded: false };
+
+  const { score = "" } = status.groups ?? {};
+  return { before: score, isUngraded: score === "" };
 }

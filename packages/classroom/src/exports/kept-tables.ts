@@ -6,30 +6,48 @@ import type { ClassData } from "../standings/graded-class.ts";
 import { gradebookKinds } from "../tables/downloaded-table.ts";
 import { type FilledTable, fillGradebook, fillWorksheet } from "./fill-table.ts";
 
+export interface KeptTable extends FilledTable {
+  /** Instructions for the upload. */
+  readonly how: string;
+  readonly downloadedAt: number;
+}
+
 /** Fills in the newest gradebook of each platform, and the newest worksheet of each assignment. It writes no file. */
 export function fillKeptTables(data: ClassData) {
-  const filled: (FilledTable & { how: string })[] = [];
+  const downloads = downloadsOf(classFolder(data.dir));
+  const filled: KeptTable[] = [];
   const problems: string[] = [];
   const tell = (message: string) => {
     problems.push(message);
   };
-  const add = (how: string, fill: () => FilledTable) => {
+  const add = (how: string, downloadedAt: number, fill: () => FilledTable) => {
     try {
-      filled.push({ ...fill(), how });
+      filled.push({ ...fill(), how, downloadedAt });
     } catch (error) {
       tell((error as Error).message);
     }
   };
 
-  const newestByKind = new Map(downloadsOf(classFolder(data.dir)).map(({ kind, path }) => [kind, path]));
-  for (const kind of gradebookKinds.filter((kind) => newestByKind.has(kind)))
-    add(platforms[kind].gradebook.import, () => fillGradebook(data, kind, newestByKind.get(kind)!, tell));
+  for (const kind of gradebookKinds) {
+    const newest = downloads.findLast((download) => download.kind === kind);
+    if (newest) add(platforms[kind].gradebook.import, newest.at, () => fillGradebook(data, kind, newest.path, tell));
+  }
 
   // Moodle names each worksheet by its assignment, and browsers number the copies.
   const assignmentOf = (file: string) => basename(file).replace(/([ _-]?\(\d+\))?\.\w+$/, "");
   const sheets = new Map(data.worksheets.map((one) => [assignmentOf(one.table.file), one]));
-  const how = "in Moodle, open the assignment, and choose Upload grading worksheet";
-  for (const { task, table } of sheets.values()) if (task) add(how, () => fillWorksheet(data, task, table.file, tell));
+  for (const { task, table, at } of sheets.values())
+    if (task) add(worksheetImport, at, () => fillWorksheet(data, task, table.file, tell));
 
-  return { filled, problems };
+  return { filled: filled.map((table) => withoutOutdatedCells(table, filled)), problems };
+}
+
+const worksheetImport =
+  "in Moodle, open the assignment, and choose Upload grading worksheet. Moodle skips the students who were graded after your download, so if you've uploaded since, download the worksheet again, and pass it to this command first";
+
+/** A student can be in the worksheets of several groups. The newest one counts. */
+function withoutOutdatedCells(table: KeptTable, tables: readonly KeptTable[]): KeptTable {
+  const newer = tables.filter(({ file, downloadedAt }) => file === table.file && downloadedAt > table.downloadedAt);
+  const students = new Set(newer.flatMap(({ cells }) => cells.map(({ student }) => student)));
+  return { ...table, cells: table.cells.filter(({ student }) => !students.has(student)) };
 }

@@ -5,7 +5,6 @@
 
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import { lastOf } from "@workbook/harness/internal";
 import {
   type ClassFolder,
@@ -20,13 +19,13 @@ import { DateTime } from "luxon";
 import { listFalls, lookAt } from "../attention/needs-attention.ts";
 import { listIdenticalWork } from "../copies/identical-work.ts";
 import { recordDeadlines } from "../downloads/download-times.ts";
-import { downloadsOf } from "../downloads/store-download.ts";
 import { fillKeptTables } from "../exports/kept-tables.ts";
-import { addValue, indexCells } from "../exports/platform-edits.ts";
+import { addValue, indexCells, outdatesExport } from "../exports/platform-edits.ts";
 import { findLastOnTime } from "../feedback/concealment.ts";
 import { type Grade, type Gradebook, gradebookSchema } from "../grade/gradebook.ts";
 import { createLookup, withFinalPoints } from "../grade/make-gradebook.ts";
 import { describeReason, type Reason } from "../reasons/reasons.ts";
+import { type History, readHistories } from "../records/decisions.ts";
 import { isAccepted, type Note, updateNotes } from "../records/notes.ts";
 import { type PublishedGrade, readPublished, updatePublished } from "../records/published.ts";
 import { loadSolutionsPages } from "../report/solutions-page.ts";
@@ -66,12 +65,12 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
   const solutionsPages = await loadSolutionsPages(root, current.tasks);
 
   // Save the notes first, so that an interruption can't lose the record of a change.
-  const grades = addGrades(record, current);
+  const { grades, exportedAt } = addGrades(record, current);
   updateNotes(folder, [
     ...grades.map((grade) => renewNote(grade, current)),
     ...noteChanges(record, published, current, revision),
   ]);
-  updatePublished(folder, { grades });
+  updatePublished(folder, { grades, exportedAt });
   writeData(folder.gradebook, current.gradebook);
 
   const { concealed, revealed } = listConcealments(current, folder);
@@ -164,20 +163,46 @@ function readGradeRecord(folder: ClassFolder, published: Gradebook | undefined, 
   return readPublished(folder).grades ?? (published ? recoverGrades(published, current) : []);
 }
 
-function addGrades(record: readonly PublishedGrade[], current: ClassData): PublishedGrade[] {
+function addGrades(record: readonly PublishedGrade[], current: ClassData) {
+  const folder = classFolder(current.dir);
   const recordOf = createLookup(record);
-  const cellsOf = indexCells(fillKeptTables(current).filled);
-  // A change comes after every download so far, even one that is dated by a clock that runs ahead.
-  const now = Math.max(Date.now(), ...downloadsOf(classFolder(current.dir)).map(({ at }) => Math.floor(at) + 1));
+  const historyOf = createLookup(readHistories(folder));
+  const { filled } = fillKeptTables(current);
+  const cellsOf = indexCells(filled);
+
+  // An export comes after every download so far, even one that is dated by a clock that runs ahead.
+  const now = Math.max(Date.now(), ...filled.map(({ downloadedAt }) => Math.floor(downloadedAt) + 1));
+  // The last export may have been uploaded until now, but a table that was downloaded since shows whether it was.
+  const { exportedAt = now } = readPublished(folder);
+  const outdatedAt = filled.some(({ downloadedAt }) => downloadedAt > exportedAt) ? exportedAt : now;
 
   const grades = listGradeStandings(current).map((standing) => {
     const { student, task, grade } = standing;
     const value = { points: exportedPoints(standing) ?? null, worth: grade.worth };
-    const old = recordOf(student, task) ?? { student, task, values: [] };
-    const isChange = old.values.length > 0 && !isDeepStrictEqual(lastOf(old.values), value);
-    return addValue(isChange ? { ...old, changedAt: now } : old, value, cellsOf(student, task));
+    const old = withDecisions(recordOf(student, task) ?? { student, task, values: [] }, historyOf(student, task));
+    const cells = cellsOf(student, task);
+
+    const added = addValue(old, value, cells);
+    return outdatesExport(old, value, cells)
+      ? { ...added, changedAt: Math.max(old.changedAt ?? 0, outdatedAt) }
+      : added;
   });
-  return [...grades, ...record.filter(({ student, task }) => !current.gradeOf(student, task))];
+  return {
+    grades: [...grades, ...record.filter(({ student, task }) => !current.gradeOf(student, task))],
+    exportedAt: now,
+  };
+}
+
+/** A Git merge can drop what a colleague has published, but not the decisions that led to it. */
+function withDecisions(record: PublishedGrade, history: History | undefined): PublishedGrade {
+  const decisions = history?.decisions.filter(({ kind }) => kind !== "comment") ?? [];
+  const unseen = decisions.slice(record.decisions ?? 0);
+  if (!history || unseen.length === 0) return record;
+
+  const subjects = new Set(unseen.map(({ kind }) => (kind === "withdraw" ? "email" : kind)));
+  const mayHideChange = subjects.size < unseen.length || history.concurrent.length > 0;
+  const changedAt = Math.max(record.changedAt ?? 0, Date.parse(lastOf(unseen).at));
+  return { ...record, decisions: decisions.length, ...(mayHideChange && { changedAt }) };
 }
 
 function noteChanges(

@@ -3,13 +3,21 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { plural } from "@workbook/harness/internal";
-import { type ClassFolder, classFolder, filesBelow, hashFile, saveFile, zoneOf } from "@workbook/intake/internal";
+import {
+  type ClassFolder,
+  classFolder,
+  filesBelow,
+  hashFile,
+  namesAt,
+  saveFile,
+  zoneOf,
+} from "@workbook/intake/internal";
 import { DateTime } from "luxon";
-import { downloadsOf } from "../downloads/store-download.ts";
-import type { FilledTable, ReturnedTable } from "../exports/fill-table.ts";
-import { fillKeptTables } from "../exports/kept-tables.ts";
-import { createChangeTest } from "../exports/platform-edits.ts";
+import type { ReturnedTable } from "../exports/fill-table.ts";
+import { fillKeptTables, type KeptTable } from "../exports/kept-tables.ts";
+import { listCells, planUpload, splitIntoTables } from "../exports/platform-edits.ts";
 import { listExported, writeExports } from "../exports/tables.ts";
+import { createLookup } from "../grade/make-gradebook.ts";
 import { readPublished, updatePublished } from "../records/published.ts";
 import { type ClassData, readClass } from "../standings/graded-class.ts";
 import { isNewerThanLastRun } from "../standings/migrations/unrecorded-grades.ts";
@@ -37,17 +45,14 @@ export async function fillTables(folder: ClassFolder) {
   for (const file of oldUploads) rmSync(file);
 
   const { filled, problems } = fillKeptTables(data);
-  const tables = writeTables(data, filled);
+  const uploads = writeTables(data, filled);
   const gradedTasks = new Set(data.gradebook.grades.flatMap(({ task, status }) => (status === "graded" ? task : [])));
-  for (const task of tables.length > 0 ? gradedTasks : [])
-    if (!tables.some(({ columns }) => columns.some((one) => one.task === task)))
+  for (const task of filled.length > 0 ? gradedTasks : [])
+    if (!filled.some(({ columns }) => columns.some((one) => one.task === task)))
       problems.push(`no upload has the grades of ${task}; download its table, or name its assignment with --column`);
 
-  const uploads: Upload[] = tables.map((table, index) => ({ file: table.file, how: filled[index]!.how, table }));
   for (const [platform, how] of Object.entries(feedbackSteps)) {
-    const ownTables = tables.filter(
-      ({ participants }, index) => participants && filled[index]!.file.startsWith(platform),
-    );
+    const ownTables = filled.filter(({ participants, file }) => participants && file.startsWith(platform));
     const archives = ownTables.length === 0 ? [] : await writeFeedback(data, ownTables, platform);
     for (const { file, students } of archives) if (students > 0) uploads.push({ file, how });
   }
@@ -60,7 +65,8 @@ export async function fillTables(folder: ClassFolder) {
 }
 
 function listUploadFiles({ exports }: ClassFolder): string[] {
-  const names = [...gradebookKinds.map((kind) => `${kind}-gradebook.csv`), "moodle", "canvas"];
+  const gradebookName = new RegExp(`^(${gradebookKinds.join("|")})-gradebook(-\\d+)?\\.csv$`);
+  const names = [...namesAt(exports).filter((name) => gradebookName.test(name)), "moodle", "canvas"];
   return names.flatMap((name) => filesBelow(exports, name)).map((path) => join(exports, path));
 }
 
@@ -88,25 +94,29 @@ const feedbackSteps = {
   canvas: "then open the assignment, and choose Re-Upload Submissions",
 };
 
-function writeTables(data: ClassData, tables: readonly FilledTable[]): ReturnedTable[] {
+function writeTables(data: ClassData, tables: readonly KeptTable[]): Upload[] {
   const folder = classFolder(data.dir);
-  const mayChange = createChangeTest(folder);
+  const recordOf = createLookup(readPublished(folder).grades ?? []);
   const recordHash = (file: string, hash: string) =>
     updatePublished(folder, { tables: { ...readPublished(folder).tables, [basename(file)]: hash } });
 
-  return tables.map(({ file: name, source, serialize, cells: _, ...table }, index) => {
-    const downloadedAt = downloadsOf(folder).find(({ path }) => path === source)!.at;
-    const { bytes, changes } = serialize((cell) => mayChange({ ...cell, file: name }, downloadedAt));
+  const parts = tables.flatMap((table) => {
+    const changes = listCells(table).flatMap(
+      (cell) => planUpload(recordOf(cell.student, cell.task), cell).change ?? [],
+    );
+    return (changes.length === 0 ? [[]] : splitIntoTables(changes)).map((changes) => ({ ...table, changes }));
+  });
 
-    // Moodle writes a table for each group.
-    const number = tables.slice(0, index + 1).filter(({ file }) => file === name).length;
+  return parts.map(({ file: name, how, downloadedAt, serialize, cells: _, ...table }, index) => {
+    // Several parts can have one name, and so can the worksheets of several groups.
+    const number = parts.slice(0, index + 1).filter(({ file }) => file === name).length;
     const file = join(folder.exports, number === 1 ? name : name.replace(/(?=\.csv$)/, `-${number}`));
     recordHash(file, beingWritten);
-    saveFile(file, bytes);
+    saveFile(file, serialize(table.changes));
     recordHash(file, hashFile(file));
 
     const warning = describeAge(data, downloadedAt);
-    return { file, ...table, changes, ...(warning && { warning }) };
+    return { file, how, table: { file, ...table, ...(warning && { warning }) } };
   });
 }
 
@@ -118,7 +128,7 @@ function describeAge({ settings }: ClassData, downloadedAt: number): string | un
 
   return (
     `This file is based on your download of ${time.toISODate()}, which is ${plural(days, "day")} old. ` +
-    "Importing it would replace grades that were edited on the platform since. " +
+    "Importing it would replace those of its grades that were edited on the platform since. " +
     "If there may be any, download the table again, and pass it to this command first."
   );
 }

@@ -134,6 +134,18 @@ const texts = {
     `the upload replaces ${before || "the grade that was cleared"} on the platform with ${after || "no grade"}`,
     "to keep the platform's grade, set it manually with --points",
   ],
+  "upload-leaves": ({ before }: { before: string }) => [
+    `has no grade any more, but keeps the ${before} that someone entered on the platform`,
+    "if that shouldn't count, delete it there",
+  ],
+  "upload-locked": ({ after }: { after: string }) => [
+    `${after ? `doesn't get the grade ${after}` : "keeps a withdrawn grade"}, because the grade is locked or overridden in Moodle's gradebook`,
+    "change it there by hand, or remove the lock or the override and pass a new download of the worksheet",
+  ],
+  "upload-cannot-clear": () => [
+    "has no grade any more, but Moodle's worksheet can't remove the one from an earlier upload",
+    "delete the grade in Moodle by hand, and pass a new download of the worksheet",
+  ],
   "upload-capped": ({ points, max }: { points: number; max: number }) => [
     `the upload has ${max} instead of ${points}, because Moodle's worksheet accepts no grade above the maximum`,
     "add the extra credit in Moodle's gradebook",

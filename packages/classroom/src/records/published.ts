@@ -25,13 +25,17 @@ const publishedSchema = z.strictObject({
         student: z.string(),
         task: z.string(),
         values: z.array(valueSchema),
-        /** When the current value replaced another, in milliseconds since 1970, if that's known. */
+        /** Until when exports had another value, in milliseconds since 1970. */
         changedAt: z.number().optional(),
+        /** How many logged decisions the values reflect. */
+        decisions: z.number().optional(),
         /** Its last known cell on the platform, by table. */
         cells: z.record(z.string(), cellSchema).optional(),
       }),
     )
     .optional(),
+  /** When this copy of the class last wrote its exports, in milliseconds since 1970. */
+  exportedAt: z.number().optional(),
   /** The hash of each table to upload, by its name. */
   tables: z.record(z.string(), z.string()).optional(),
   /** The value of each setting, by its path. */

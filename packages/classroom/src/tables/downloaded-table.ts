@@ -82,7 +82,7 @@ export function readDownloaded(file: string) {
 }
 
 /** The columns by which Canvas's import identifies a student. */
-export const canvasPersonColumns = [
+const canvasPersonColumns = [
   "Student",
   "LastName",
   "FirstName",
@@ -253,6 +253,30 @@ export interface Column {
   readonly skipsEmpty?: boolean;
   /** True if the platform ignores a grade above the maximum. */
   readonly skipsExtraCredit?: boolean;
+  /** What to write for 0 points, if the platform ignores a plain 0. */
+  readonly zero?: string;
+  /** The index of the column that says whether a student's grade can be changed. */
+  readonly lockIndex?: number;
+}
+
+/**
+ * Tells the columns that a gradebook's import needs besides the grades. Any other column's old values could overwrite
+ * newer ones.
+ */
+export function findFrameColumns({ header, rows }: DownloadedTable, kind: GradebookKind): Selection["hasColumn"] {
+  if (kind === "canvas") return (index) => canvasPersonColumns.includes(header[index] ?? "");
+
+  // Blackboard numbers its totals too.
+  const isGrade = (title: string) => platforms[kind].gradebook.assignment.test(title) || /\|\s*\d+$/.test(title);
+  const firstGrade = header.findIndex(isGrade);
+  const isNeeded = header.map((title, index) => {
+    // Blackboard and Moodle begin with the student's details, in a language that we may not know.
+    const isDetail = kind !== "brightspace" && index < firstGrade;
+    // Brightspace ends each row with a #, and Moodle with the time of the download, to protect newer grades.
+    const isEndOfRow = rows.slice(1).every((row) => /^(#|\d{10})$/.test(row[index]?.trim() ?? ""));
+    return !isGrade(title) && (isDetail || isEndOfRow || isIdentifier(title) || isName(title));
+  });
+  return (index) => isNeeded[index] ?? false;
 }
 
 /**

@@ -16,7 +16,14 @@ import {
   type Student,
   taskWithin,
 } from "@workbook/intake/internal";
-import { type Column, type DownloadedTable, matchStudents, parseParticipant, rejectDates } from "./downloaded-table.ts";
+import {
+  type Column,
+  type DownloadedTable,
+  matchStudents,
+  parseParticipant,
+  rejectDates,
+  type Selection,
+} from "./downloaded-table.ts";
 
 interface WorksheetContext {
   readonly settings: ClassSettings;
@@ -168,15 +175,48 @@ export function findGradeColumn(table: DownloadedTable): Column {
   const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];
 
   // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades, and those
-  // out of range.
-  const form = { decimal: ".", skipsEmpty: true, skipsExtraCredit: true };
-  if (limit) return { index: limit - 1, name: table.header[limit - 1] ?? "", limit: first[limit], ...form };
+  // out of range. Since version 5.3, it also skips a 0, but it rounds what it stores to five decimals
+  // [mod/assign/feedback/offline/locallib.php of github.com/moodle/moodle].
+  const form = { decimal: ".", skipsEmpty: true, skipsExtraCredit: true, zero: "0.000001" };
+  if (limit)
+    return {
+      index: limit - 1,
+      name: table.header[limit - 1] ?? "",
+      limit: first[limit],
+      lockIndex: limit + 1,
+      ...form,
+    };
 
   const columns = table.header.map((name, index) => ({ index, name }));
   rejectDates(table, columns);
   throw new Error(
     `${table.file} has no column for points; in Moodle, set the assignment to be graded by points instead of a scale. Its columns are ${listColumns(table.header)}`,
   );
+}
+
+/** The word "No" in Moodle's languages. */
+const wordsForNo = new Set(
+  "no nein non não nee nej nei nie ne ei nem nu nē ez hayır tidak không нет ні не όχι לא لا خیر नहीं ไม่ 否 いいえ 아니오 아니요".split(
+    " ",
+  ),
+);
+
+/** Whether the grade is locked or overridden in Moodle's gradebook, so that the import skips the row. */
+export function isLocked(row: readonly string[], { lockIndex }: Column): boolean {
+  return lockIndex !== undefined && wordsForNo.has(row[lockIndex]?.trim().toLowerCase() ?? "");
+}
+
+/**
+ * Tells the columns that an upload keeps. The import needs "Last modified (grade)", and would take old feedback
+ * comments and marks for changes. If no title has parentheses, that column could be any of them.
+ */
+export function findWorksheetFrame({ header }: DownloadedTable, grade: Column): Selection["hasColumn"] {
+  const isTime = (index: number) => index > grade.index && /[(（]/.test(header[index] ?? "");
+  if (!header.some((_, index) => isTime(index))) return () => true;
+
+  const describesStudent = (index: number) =>
+    index < 2 || (index < grade.index && roleOf(header[index] ?? "") !== undefined);
+  return (index) => describesStudent(index) || index === grade.index + 1 || index === grade.lockIndex || isTime(index);
 }
 
 /** Moodle writes a dash for an empty grade. */

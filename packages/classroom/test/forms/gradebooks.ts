@@ -8,17 +8,17 @@ export const gradebooks: Readonly<Record<string, string>> = {
 "Lee, Jörg"|9001|701|alee|"says ""hi"", often"|<>8.5>
 "Ek, Bo"|9002|702|bek|"A"|<3.00>5>
 `,
-  blackboard: `"Last Name"|"First Name"|"Username"|"Student ID"|"Total [Total Pts: up to 40 Score] ¦5"|"Two-phase commit [Total Pts: 20 Score] ¦17"
-"Lee"|"Jörg"|"alee"|"701"|""|<"">"17">
-"Ek"|"Bo"|"bek"|"702"|"3"|<"Needs Grading(3)">"10">
+  blackboard: `"Last Name"|"First Name"|"Username"|"Student ID"|"Two-phase commit [Total Pts: 20 Score] ¦17"
+"Lee"|"Jörg"|"alee"|"701"|<"">"17">
+"Ek"|"Bo"|"bek"|"702"|<"Needs Grading(3)">"10">
 `,
-  brightspace: `OrgDefinedId|Username|Last Name|First Name|Two-phase commit Points Grade <Numeric MaxPoints:40 Weight:5>|Two-phase commit Text Grade|End-of-Line Indicator
-#701|#alee|Lee|Jörg|<>34>||#
-#702|#bek|Ek|Bo|<3>20>|good|#
+  brightspace: `OrgDefinedId|Username|Last Name|First Name|Two-phase commit Points Grade <Numeric MaxPoints:40 Weight:5>|End-of-Line Indicator
+#701|#alee|Lee|Jörg|<>34>|#
+#702|#bek|Ek|Bo|<3>20>|#
 `,
-  moodle: `"First name"|"Last name"|"ID number"|"Assignment: Two-phase commit (Real)"|"Assignment: Two-phase commit (Percentage)"|"Course total (Real)"
-Jörg|Lee|701|<->17>|-|-
-Bo|Ek|702|<3.00>10>|"15.00 %"|3.00
+  moodle: `"First name"|"Last name"|"ID number"|"Assignment: Two-phase commit (Real)"|"Last downloaded from this course"
+Jörg|Lee|701|<->17>|1583000000
+Bo|Ek|702|<3.00>10>|1583000000
 `,
   worksheet: `Identifier|"Full name"|"Email address"|Status|Grade|"Maximum Grade"|"Last modified (grade)"
 "Participant 1"|"Jörg Lee"|a@x.org|"Submitted for grading"|<>17>|20.00|-

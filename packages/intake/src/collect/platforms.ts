@@ -52,7 +52,8 @@ export const platforms = {
     gradebook: {
       assignment: /^(?:\p{L}[^:：]*[:：]\s*)?(?<title>\S.*?)\s*\((?<shown>[^()]*\p{L}[^()]*)\)\s*$/su,
       points: "Real",
-      import: "in Moodle's gradebook, choose Import, CSV file",
+      import:
+        "in Moodle's gradebook, choose Import, CSV file. Moodle rejects the file if one of these students was graded after your download, so if you've uploaded since, download the table again, and pass it to this command first",
       reads: [",", ";", "\t", ":"],
     },
   },
@@ -65,7 +66,8 @@ export const platforms = {
     gradebook: {
       assignment: /^(?<title>.*?)\s*\[[^\]:]*:\s*(?<outOf>[\d.,]+)(?<shown>[^\]]*)\]\s*\|\s*\d+\s*$/s,
       points: "Score",
-      import: "in Blackboard's gradebook, choose Work Offline, Upload",
+      import: "in Blackboard's gradebook, choose Upload Gradebook",
+      reads: [","],
     },
   },
   /** `Quiz Points Grade <Numeric MaxPoints:20 Weight:10>`. */

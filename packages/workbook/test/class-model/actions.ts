@@ -31,7 +31,7 @@ export interface Action {
 
 type Perform = (action: Action, model: Model, course: Course) => Promise<Outcome | undefined>;
 
-export async function type(command: string, { dir }: Course, ...args: string[]): Promise<string> {
+export async function type(command: string, { dir }: Pick<Course, "dir">, ...args: string[]): Promise<string> {
   const prepared = prepareResults();
   const { code, out, err } = await inThisProcess(command, dir, ...args);
   prepared.mockRestore();

@@ -50,9 +50,8 @@ export function expectUploadsToAgree({ model, course, read, grades }: View): voi
     const imported = importGrade(model, student, upload);
     const ownTable = findRow(read("exports/moodle.csv"), new RegExp(`,${course.idOf(student)},`));
     const cell = `${grade ?? ""}`;
-    // An empty grade leaves the platform's alone, except that it clears a 0 on Canvas.
-    const isCleared = platform === "canvas" && student.platformGrade === "0";
-    const uploaded = cell || (isCleared ? "" : (student.platformGrade ?? ""));
+    // Moodle's worksheet can't clear a grade.
+    const uploaded = cell || (platform === "moodle" ? (student.platformGrade ?? "") : "");
     expect([imported, ownTable.at(-1)], `the tables of ${names[student.index]}`).toEqual([uploaded, cell]);
 
     const [, page] = pages.find(([name]) => name.includes(`_${number}_`)) ?? [];

@@ -6,8 +6,10 @@
  */
 import { test } from "vitest";
 import { stubGraderHash } from "../class-course.ts";
+import { forms } from "./importers.ts";
 import { checkMerges } from "./merges.ts";
 import { checkTerms, platforms } from "./terms.ts";
+import { checkUploads } from "./uploads.ts";
 
 stubGraderHash();
 
@@ -17,6 +19,10 @@ const cases = platforms.flatMap((platform, index) =>
 
 test.for(cases)("on $platform, with the seed $seed, every command keeps the invariants", async ({ platform, seed }) => {
   await checkTerms(platform, { seed, numRuns: 2 });
+});
+
+test.for(forms)("%s gets our grades or the student is listed, and no other cell changes", async (form) => {
+  await checkUploads(form, { seed: 10 + forms.indexOf(form), numRuns: 3 });
 });
 
 const merges = cases.filter(({ platform }) => platform !== "git");

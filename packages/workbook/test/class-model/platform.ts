@@ -19,6 +19,7 @@ import {
   worksheet,
   zip,
 } from "../class-course.ts";
+import { importTable } from "./importers.ts";
 import type { Model, Student, Upload } from "./model.ts";
 
 export class Course {
@@ -166,7 +167,6 @@ function toRow({ uploads, moodleExtension, platformGrade: grade = "" }: Student)
 
 /** A student's grade on the platform after a table is imported. Without the student's row, it stays as it is. */
 export function importGrade({ platform }: Model, { index, platformGrade = "" }: Student, table: string): string {
-  const number = (platform === "moodle" ? 701 : 501) + index;
-  const row = table.split("\n").find((line) => new RegExp(`[ ,]${number},`).test(line));
-  return row?.replace(/"[^"]*"/g, "").split(",")[4] ?? platformGrade;
+  const writes = importTable(platform === "moodle" ? "worksheet" : "canvas", table);
+  return writes.find(({ student, column }) => student === index && column === first)?.text ?? platformGrade;
 }

@@ -75,11 +75,13 @@ function identicalText({ data, identical, report }: Publication): string {
 function uploadText({ file, how, table }: Upload, gradebook: Gradebook): string {
   const count = table?.changes.length;
   if (count === 0)
-    return `${bold("Upload")}  ${displayPath(file)} is not needed: no grade differs from your download\n${ageText(table)}`;
+    return `${bold("Upload")}  ${displayPath(file)} is not needed: it has no change to import\n${ageText(table)}`;
 
   const grades = count === undefined ? "" : `, with ${plural(count, "grade")}`;
+  const clearedCount = table?.changes.filter(({ after }) => after === "").length;
+  const cleared = clearedCount ? `, of which it clears ${clearedCount}` : "";
   const late = table && basename(file).startsWith("canvas") ? canvasPenaltyText(table, gradebook) : "";
-  return `${bold("Upload")}  ${displayPath(file)}${grades}\n        ${how}\n${ageText(table)}${late}`;
+  return `${bold("Upload")}  ${displayPath(file)}${grades}${cleared}\n${indented(how, 8)}\n${ageText(table)}${late}`;
 }
 
 function ageText(table: ReturnedTable | undefined): string {
