@@ -60,6 +60,9 @@ test("each reason has a sentence and a next step", () => {
     a new submission arrived after you set the grade manually, and your grade still counts → check the student's page before you upload
     the group has different grades for one file: 14, 20 → give all members the same extension, submission time or points
     the upload replaces 18.00 on the platform with 0 → to keep the platform's grade, set it manually with --points
+    has no grade any more, but keeps the 18.00 that someone entered on the platform → if that shouldn't count, delete it there
+    doesn't get the grade 20, because the grade is locked or overridden in Moodle's gradebook → change it there by hand, or remove the lock or the override and pass a new download of the worksheet
+    has no grade any more, but Moodle's worksheet can't remove the one from an earlier upload → delete the grade in Moodle by hand, and pass a new download of the worksheet
     is not in the upload → if the student is in the course, download the table again
     resubmitted since grading: grade the class again → 
     ann.zip: is damaged or is not an archive; download it again → ask the student to run npm run pack -- 00 and upload the archive; or grade it manually

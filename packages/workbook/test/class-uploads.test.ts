@@ -1,9 +1,9 @@
 /**
- * An upload has only the rows that may change a grade on the platform.
+ * An upload has only the cells that may change a grade on the platform.
  *
  * @module-tag thorough
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
@@ -134,4 +134,80 @@ test("if no grade differs, the command says so, and the feedback still has every
   expect([listRows(), Object.keys(pages).length]).toEqual([[], 3]);
   expect(out).toContain("is not needed: it has no change to import");
   expect(out).toContain("This file is based on your download of 2020-03-11");
+});
+
+test("decisions that change no grade put no cell into the upload", async () => {
+  const { update, listRows } = await gradedClass(["20", "20", "20"]);
+  await update("--student", "Ann Lee", "--due", "2020-03-12");
+  await update("--student", "Ann Lee", "--due", "2020-03-13");
+  await update("--worth", "40");
+  expect(listRows()).toEqual([]);
+});
+
+/** Di has handed in nothing, and has an extension that hasn't ended. The platform has this grade for her. */
+async function withPendingGrade(grade: string, { file, toTable, nameOf = onMoodle } = platforms[0]!) {
+  const made = course();
+  const tableWith = (text: string) => toTable(["20", "20", "20", text]);
+  const forDi = (...options: string[]) => made.update("--student", "Di Wu", ...options);
+  made.download(11, { "Grades-DS-Warm-up.csv": tableWith(grade), "Warm-up.zip": await handIn(nameOf) });
+  await forDi("--due", "2999-01-01");
+
+  const showLater = (text: string) => made.download(future, { "Grades-DS-Warm-up (1).csv": tableWith(text) });
+  return { ...made, forDi, showLater, readRow: () => /^.*Di.*$/m.exec(made.read(`exports/${file}`))?.[0] };
+}
+
+test("a first grade that the platform has already isn't uploaded, and neither is a blank for someone else's 0", async () => {
+  const { forDi, readRow } = await withPendingGrade("0.00");
+  expect(readRow()).toBeUndefined();
+
+  await forDi("--points", "0/20", "--reason", "seen");
+  expect(readRow()).toBeUndefined();
+});
+
+test("a withdrawn grade is cleared, until a download shows that it's gone", async () => {
+  const { dir, forDi, readRow, showLater, update } = await withPendingGrade("");
+  await forDi("--points", "9/20", "--reason", "seen");
+  await forDi("--points", "");
+  expect(readRow()).toBe('"Wu, Di",504,,A,');
+  expect((await inThisProcess("class", dir)).out).toContain("with 1 grade, of which it clears 1");
+
+  showLater("");
+  await update();
+  expect(readRow()).toBeUndefined();
+});
+
+test("withdrawing a grade doesn't clear someone else's, and the student is listed", async () => {
+  const { forDi, readRow, showLater } = await withPendingGrade("");
+  await forDi("--points", "9/20", "--reason", "seen");
+  showLater("15");
+
+  const { reasons } = await forDi("--points", "");
+  expect([readRow(), reasons()[3]!.at(-1)]).toEqual([undefined, { code: "upload-leaves", before: "15" }]);
+});
+
+test("a withdrawn grade is listed for Moodle's worksheet, also one that was capped", async () => {
+  const { forDi, readRow, showLater, update } = await withPendingGrade("", platforms[1]);
+  await forDi("--points", "22/20", "--reason", "seen");
+  await forDi("--points", "");
+  showLater("20.00");
+
+  const { reasons } = await update();
+  expect([readRow(), reasons()[3]]).toEqual([undefined, [{ code: "upload-cannot-clear" }]]);
+});
+
+test("Blackboard's status isn't an edit, but a score in it is", async () => {
+  const { update } = await gradedClass(["Needs Grading", "In Progress(12.00)", "Needs Grading(20.00)"], platforms[3]);
+  expect((await update()).reasons()).toEqual([[], [{ code: "upload-replaces", before: "12.00", after: "20" }], []]);
+});
+
+test("a second table is deleted once it isn't needed", async () => {
+  const { dir, download, update } = await gradedClass(["20", "20", ""]);
+  await update("--task", "01", "--due", "2999-01-01", "--worth", "20");
+  const listTables = () => readdirSync(join(dir, "exports")).filter((name) => name.startsWith("canvas-"));
+  await update("--task", "01", ...setPoints("Ann Lee", "9/20"));
+  expect(listTables()).toEqual(["canvas-gradebook-2.csv", "canvas-gradebook.csv"]);
+
+  download(future, { "Grades (1).csv": gradebook(["20", "20", "20"]) });
+  await update();
+  expect(listTables()).toEqual(["canvas-gradebook.csv"]);
 });

@@ -42,8 +42,9 @@ export function fillKeptTables(data: ClassData) {
   return { filled: filled.map((table) => withoutOutdatedCells(table, filled)), problems };
 }
 
+/** Without that option, Moodle silently skips every student whom an earlier upload gave a grade or feedback. */
 const worksheetImport =
-  "in Moodle, open the assignment, and choose Upload grading worksheet. Moodle skips the students who were graded after your download, so if you've uploaded since, download the worksheet again, and pass it to this command first";
+  "in Moodle, open the assignment, choose Upload grading worksheet, and check Allow updating records";
 
 /** A student can be in the worksheets of several groups. The newest one counts. */
 function withoutOutdatedCells(table: KeptTable, tables: readonly KeptTable[]): KeptTable {

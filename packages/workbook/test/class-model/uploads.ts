@@ -79,23 +79,20 @@ async function downloadAgain(term: Term, ...args: string[]): Promise<void> {
   await run(term, ...Object.keys(files).map((name) => join(term.files.downloads, name)), ...args);
 }
 
-/** The instructor reads what the command says about a second upload. */
-function mustDownloadFirst({ hasUploaded, output }: Term): boolean {
-  return hasUploaded && /if you've uploaded since, download/.test(output.replace(/\s+/g, " "));
-}
+/** The instructor does what the command says, and no more. */
+const says = ({ output }: Term, advice: string) => output.replace(/\s+/g, " ").includes(advice);
+const mustDownloadFirst = (term: Term) => term.hasUploaded && says(term, "if you've uploaded since, download");
 
 /** Imports every table that the command names into these cells, and checks the invariants. */
 function uploadInto(cells: readonly Cell[], term: Term): void {
   const now = passTime(term);
   const announcements = [...term.output.matchAll(/^Upload +(\S+\.csv), with (\d+) grade/gm)];
   const hasUnknownEdit = term.grades.some((grade) => grade.isEdited && isOurs(grade));
+  const ignoresTimes = says(term, "check Allow updating records");
+  const stateOf = (position: Position) => ({ ...findCell(cells, position)!, ...(ignoresTimes && { modifiedAt: 0 }) });
 
   for (const [, file = "", count] of announcements) {
-    const writes = importTable(
-      term.form,
-      readFileSync(resolve(file), "utf8"),
-      (position) => findCell(cells, position)!,
-    );
+    const writes = importTable(term.form, readFileSync(resolve(file), "utf8"), stateOf);
     if (!hasUnknownEdit) expect(writes.length, `the number of grades that arrive from ${file}`).toBe(Number(count));
 
     for (const write of writes) {
