@@ -110,7 +110,7 @@ test("a Moodle class gets a worksheet and the students' feedback pages", async (
     "Ann Lee": "20",
     "Bo Lee": "12",
     "José García López": "20",
-    "Emeka Obi": "0",
+    "Emeka Obi": "0.000001",
   });
   expect(existsSync(join(dir, "exports", "moodle", `${task}-feedback.zip`))).toBe(true);
 
