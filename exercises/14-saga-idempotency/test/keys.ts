@@ -61,9 +61,18 @@ interface KeyUsage {
   readonly mismatched: number;
   /** True while the latest request is a charge that differs from `begun`, and `put off` once that got `conflict`. */
   readonly other: true | "put off" | undefined;
+  /** The type of the latest message with this key that the receiver has sent or received. */
+  readonly latest: Message["type"] | undefined;
 }
 
-const unused: KeyUsage = { come: noFields, begun: undefined, answered: 0, mismatched: 0, other: undefined };
+const unused: KeyUsage = {
+  come: noFields,
+  begun: undefined,
+  answered: 0,
+  mismatched: 0,
+  other: undefined,
+  latest: undefined,
+};
 
 interface KeyUsages {
   readonly all: PersistentRecord<KeyUsage>;
@@ -126,11 +135,14 @@ function messageOf(event: Observed): Message | undefined {
 }
 
 /** Builds the result without spreads, which are slow for objects whose fields come and go. */
-function afterMessage({ come, begun, answered, mismatched, other }: KeyUsage, message: Message): KeyUsage {
+function afterMessage({ come, begun, answered, mismatched, other, latest }: KeyUsage, message: Message): KeyUsage {
+  // The same response twice in a row may be meant for one request, so it counts once.
+  const isRepeat = message.type === latest;
+
   switch (message.type) {
     case "charged":
     case "refused":
-      answered++;
+      if (!isRepeat) answered++;
       break;
     case "debit":
       begun = describeCharge(message);
@@ -139,7 +151,7 @@ function afterMessage({ come, begun, answered, mismatched, other }: KeyUsage, me
       if (other) other = "put off";
       break;
     case "mismatch":
-      mismatched++;
+      if (!isRepeat) mismatched++;
       other = undefined;
       break;
     case "refund":
@@ -151,7 +163,7 @@ function afterMessage({ come, begun, answered, mismatched, other }: KeyUsage, me
       other = begun !== undefined && begun !== charge ? true : undefined;
     }
   }
-  return { come, begun, answered, mismatched, other };
+  return { come, begun, answered, mismatched, other, latest: message.type };
 }
 
 function describeCharge({ account, cents }: Charge | Debit): string {
