@@ -13,13 +13,14 @@ import { eventually, none } from "@workbook/harness";
 import { conserved, logHoldsAtMost } from "@workbook/properties";
 import { constant, exponential, calm as noFaults, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
+import { courseOfTime, manyKeys, order, patienceTest, silence, similarSteps, twoOrders } from "#given/cluster.ts";
 import { orderOf, patience } from "#given/payments.ts";
 import { isAnswered, refundIsFirst, reportsMismatch } from "./answers.ts";
 import { balanceIsKept, begunIsKept } from "./balance.ts";
 import { checkConversations } from "./conversations.ts";
+import { declineIsStored } from "./declines.ts";
 import { duplicates, receiverCrashes } from "./faults.ts";
-import { responsesMatchRequests, twoAreAtTheBank } from "./keys.ts";
+import { reportsEveryMismatch, responsesMatchRequests, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
 import { listsAreFollowed } from "./lists.ts";
 import { allAre, allOutcomesReported, reportsOutcome } from "./outcomes.ts";
@@ -34,6 +35,9 @@ const calm = { network: "multiset", faults: none } as const;
 
 const charged = [isAnswered("charged")];
 const refused = [isAnswered("refused")];
+
+/** The bank declines the first debit. */
+const declined = { declines: 1, sometimes: refused };
 
 /**
  * The receiver crashes, and the requests in flight to it are lost. That way an old request can't overlap its retry,
@@ -53,6 +57,7 @@ requirement(
       { says: "charge k 4200 + charge l 500" },
       { says: "charge k 4200, charge k 4200", bank: "forgetful", declines: 1, sometimes: refused },
       { says: "charge k 4200, charge k 4200", ...plainCrash },
+      { says: "charge k 4200, charge k 4200", ...plainCrash, ...declined, always: [declineIsStored] },
     ]);
 
     const result = await tools.simulate(manyKeys({ others: 120, bank: "idempotent", declines: 0 }), {
@@ -82,6 +87,8 @@ requirement(
       { says: "charge k 4200, charge l 500 ben, refund k" },
       { says: "refund k", sometimes: [] },
       { says: "charge k 4200, refund k, refund k", ...plainCrash },
+      { says: "charge k 4200, refund k, charge k 4200", ...plainCrash },
+      { says: "charge k 4200, refund k, charge k 4200", ...plainCrash, ...declined },
     ]);
   },
 );
@@ -105,6 +112,11 @@ async function checkStrayResponses({ explore }: RequirementTools): Promise<void>
     eventually: [allOutcomesReported(2)],
   });
   expect(result).toHold();
+}
+
+/** The only response to the first request is a `conflict`, so the payment ends only if the sender retries. */
+async function checkRetryAfterConflict({ explore }: RequirementTools): Promise<void> {
+  expect(await explore(patienceTest({ busy: 1 }), { ...calm, eventually: [allOutcomesReported(1)] })).toHold();
 }
 
 const [followsItsList] = listsAreFollowed({ sender: orderOf(2) });
@@ -144,6 +156,7 @@ requirement(
     });
     expect(result).toHold();
 
+    await checkRetryAfterConflict(tools);
     await checkStrayResponses(tools);
     await checkKeysDiffer(tools);
   },
@@ -181,15 +194,15 @@ requirement(
   { id: "mismatch", points: 8, concept: "idempotency", mutant: "serves-another-request", hint: "what-a-key-knows" },
   async (tools) => {
     const properties = { always: [responsesMatchRequests], sometimes: charged, eventually: [reportsMismatch] };
-    const declined = { declines: 1, sometimes: refused };
-    const faults = receiverCrashes;
+    // A crash may cost a request its `mismatch`. The client won't retry if it takes an earlier response for that one's.
+    const crashing = { faults: receiverCrashes, eventually: [reportsEveryMismatch] };
 
     await checkConversations(tools, properties, [
-      { says: "charge k 4200, charge k 4300, charge k 4200", faults },
-      { says: "charge k 4200, charge k 4300, charge k 4200", faults, ...declined },
-      { says: "charge k 4200, charge k 4200 ben, charge k 4200", faults, ...declined },
+      { says: "charge k 4200, charge k 4300, charge k 4200", ...crashing },
+      { says: "charge k 4200, charge k 4300, charge k 4200", ...crashing, ...declined },
+      { says: "charge k 4200, charge k 4200 ben, charge k 4200", ...crashing, ...declined },
       { says: "charge k 4200 + charge k 4300", bank: "forgetful" },
-      { says: "charge k 4200 + charge k 4300, charge k 4200", faults },
+      { says: "charge k 4200 + charge k 4300, charge k 4200", ...crashing },
       { says: "charge k 4200, charge k 4200 ben", bank: "forgetful" },
       { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful" },
       { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful", ...declined },
@@ -199,9 +212,9 @@ requirement(
       // These look the same to a receiver that concatenates account and amount: `ann14200`.
       { says: "charge k 4200 ann1, charge k 14200 ann", bank: "forgetful" },
       // A falsy amount, which a program may mistake for a missing one.
-      { says: "charge k 0, charge k 4200, refund k", faults },
+      { says: "charge k 0, charge k 4200, refund k", ...crashing },
       // The refund returns what was charged, not what was requested last.
-      { says: "charge k 4200 + charge k 500 ben, refund k, charge k 4200", faults },
+      { says: "charge k 4200 + charge k 500 ben, refund k, charge k 4200", ...crashing },
     ]);
   },
 );
@@ -225,6 +238,14 @@ async function checkGivingUpIsFinal({ explore }: RequirementTools): Promise<void
     ...senderProperties({ sender: orderOf(2) }),
   });
   expect(restarted).toHold();
+
+  // The slow `refused` arrives only after the sender has restarted.
+  const lateRefusal = await explore(order({ payments: 1, bank: "idempotent", declines: 1 }), {
+    network: "multiset",
+    faults: { ...none, crashes: { sender: 1 }, restarts: { sender: 1 }, timeouts: { sender: patience } },
+    ...senderProperties({ sender: orderOf(1) }),
+  });
+  expect(lateRefusal).toHold();
 }
 
 requirement(
