@@ -115,6 +115,8 @@ requirement(
       "w ann 1, abort | w ann 2",
       "r ann, w ann 110 | w ann 100",
       "s doctor/, w doctor/eve 0 | s doctor/, w doctor/max 0",
+      // The loser retries, and nothing that its first attempt has left behind may stop it.
+      "w ann 1 | w ann 2; w ann 3",
     ]);
   },
 );
@@ -156,6 +158,8 @@ requirement(
       "r ann, w bob 1 | w ann 2, abort",
       "r ann, abort | w ann 2",
       "r doctor/e, w ann 1 | w doctor/eve 0",
+      // The retry of a rejected transaction doesn't conflict with its first attempt.
+      "r ann, w ann 1; r ann, w ann 3 | r ann, w ann 2",
     ]);
   },
 );
