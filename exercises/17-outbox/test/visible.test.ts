@@ -85,6 +85,9 @@ requirement(
     await check(tools, { scenario: "twins" }, { timeouts: { database: 1, relay: 1 } });
     for (const node of ["database", "relay"])
       await check(tools, { scenario: "late-pair" }, { timeouts: { [node]: 1 } });
+
+    // The second row has to wait however often the first is republished.
+    await check(tools, { scenario: "pair" }, { drops: { "relay->consumer": Infinity } });
   },
 );
 
