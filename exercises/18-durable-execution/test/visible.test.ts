@@ -60,6 +60,10 @@ requirement(
     await check(tools, { releases: ["first", "cleans-up", "first"], upTo: "agreement", reaches: "stuck" });
     await check(tools, { releases: ["first", "cleans-up"], items: [], upTo: "agreement", reaches: "stuck" });
     await check(tools, { releases: ["first", "check-at-once"], upTo: "agreement", reaches: "stuck" });
+
+    // A restart with the same release finds the same mismatch.
+    const releases = ["[charge:42 mail:card]", "[charge:45]", "[charge:45]"] as const;
+    await check(tools, { releases, items: [], upTo: "agreement", reaches: "stuck" });
   },
 );
 
@@ -83,6 +87,13 @@ requirement(
     await check(tools, { releases: ["first", "survey"], items: [], upTo: "the end" });
     await check(tools, { releases: ["first", "no-shipping"], items: [], upTo: "the end", reaches: "stuck" });
     await check(tools, { releases: ["survey", "first"], items: [], upTo: "the end", reaches: "stuck" });
+
+    // An order that finishes in a replay stays finished too.
+    await check(tools, {
+      releases: ["[charge:42]", "[charge:42]", "[charge:42 mail:card]"],
+      items: [],
+      upTo: "the end",
+    });
 
     // What a stuck workflow returns isn't the order's result, so the order goes on after a rollback.
     await check(tools, {
@@ -108,6 +119,8 @@ requirement(
     await check(tools, { releases: ["[gift?]", "[tax? gift? sale? tax?]", "[gift?]"], items: [], reaches: "stuck" });
     // The code returns where the history has a marker.
     await check(tools, { releases: ["[gift?]", "[]"], items: [], reaches: "stuck" });
+    // A replay asks about a change again, after it has consumed the marker.
+    await check(tools, { releases: ["pay-later"], items: [], crashes: 1 });
     // The workflow asks about a change once it's stuck.
     await check(tools, { releases: ["[charge:42]", "apologises", "[charge:42]"], items: [], reaches: "stuck" });
   },
