@@ -22,13 +22,21 @@ const lockedOut: Witness = {
 };
 
 /** However often a key is locked, a reader neither throws nor makes up a value, and a writer at most aborts. */
-export async function checkRepeatedLocks({ simulate }: RequirementTools): Promise<void> {
+export async function checkRepeatedLocks(tools: RequirementTools): Promise<void> {
+  for (const T1 of ["r ann", "w ann 1"]) await checkHotKey(tools, T1, lockedOut);
+}
+
+/** The same for a reader alone, and just long enough for it to meet a second lock. */
+export function checkSecondLock(tools: RequirementTools): Promise<void> {
+  return checkHotKey(tools, "r ann", { ...lockedOut, times: 6, exceedsCounts: false });
+}
+
+async function checkHotKey({ simulate }: RequirementTools, T1: string, witness: Witness): Promise<void> {
   const oneRun = { seeds: 1, latency: constant(1), faults: calm, audits: false, shrinkingEvents: 500 };
 
   // New writers keep locking the key forever, so the run ends once T1 has been told "locked" often enough. With a
   // backoff that can take very long, so there's practically no time limit.
-  const length = { witness: lockedOut, faultsMs: 1e12, healingMs: 0 };
+  const length = { witness, faultsMs: 1e12, healingMs: 0 };
 
-  for (const T1 of ["r ann", "w ann 1"])
-    expect(await simulate(hotKey({ T1 }), { ...oneRun, ...length, always: safety })).toHold();
+  expect(await simulate(hotKey({ T1 }), { ...oneRun, ...length, always: safety })).toHold();
 }

@@ -15,17 +15,17 @@ import { diagnoseAnomaly } from "./anomaly.ts";
 import { listForeignReads, nameAttempt, nameVersion, type Seen, seen } from "./history.ts";
 
 /** The bank's two accounts hold 200 together, whenever the auditor looks. */
-const rightTotal = always("a right total", seen, (state) => {
+export function diagnoseTotal(state: Seen): Diagnosis | undefined {
   const audits = fieldsOf(state.attempts, ({ client, accesses }) => client === "auditor" && accesses.length === 2);
   const totals = audits.map(([, { accesses }]) => accesses.reduce((sum, { value }) => sum + (value ?? 0), 0));
   const wrongTotal = totals.find((total) => total !== 200);
-  if (wrongTotal === undefined) return false;
+  if (wrongTotal === undefined) return undefined;
 
   const sentence = `the auditor finds ${wrongTotal} instead of 200`;
   const cause = diagnoseAnomaly(state);
   const anomaly = cause?.anomaly && { ...cause.anomaly, title: cause.sentence };
   return { code: "wrong-total", sentence, subjects: ["auditor"], anomaly };
-});
+}
 
 /**
  * Finds a fractured read: T wrote x and y, and a reader sees T's x but an older y. That's certain in two cases. Either
@@ -64,7 +64,7 @@ function diagnoseFracturedRead(state: Seen): Diagnosis | undefined {
 
 /** The safety properties. A history never loses an anomaly, so a long run is checked once, at its end. */
 export const safety: readonly Always[] = [
-  lasting(rightTotal),
+  lasting(always("a right total", seen, diagnoseTotal)),
   lasting(always("atomicity", seen, diagnoseFracturedRead)),
   lasting(always("snapshot isolation", seen, diagnoseAnomaly)),
 ];

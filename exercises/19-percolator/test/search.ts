@@ -18,6 +18,12 @@ export const primaries = [
   { shard: "B", secondary: "ann" },
 ];
 
+/**
+ * A search that exceeds this bound falls back to random runs, as it does for a client that sends many requests at once.
+ * Executing your code takes most of the time, and the reference solution needs under half of `executions`.
+ */
+export const bound = { states: 120_000, executions: 3_000 };
+
 /** A transaction that reads one account, and so may resolve its lock. The audit follows. */
 export function auditAfter(account: string): string {
   return `r ${account}; ${audit}`;
@@ -43,9 +49,7 @@ export async function check(
     network: "multiset",
     faults: { ...none, ...faults },
     deliverAfterRestart,
-    // A search that exceeds this bound falls back to random runs, as it does for a client that sends many requests at
-    // once. Executing your code takes most of the time, and the reference solution needs under half of `executions`.
-    bound: { states: 120_000, executions: 3_000 },
+    bound,
     always: [...safety, neverAborts([...mustCommit, ...readOnly])],
     sometimes: clients.map((client) => canCommit(client)),
     eventually: [allFinish(clients)],

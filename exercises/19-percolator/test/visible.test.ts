@@ -14,8 +14,10 @@ import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { store } from "#given/cluster.ts";
 import { checkEqualValues } from "./equal-values.ts";
+import { checkSecondLock } from "./outlast.ts";
 import { commitsInTheEnd, safety } from "./properties.ts";
 import { audit, auditAfter, check, checkKeyIsFreed, primaries, restarts, transfer } from "./search.ts";
+import { checkSlowCommit } from "./slow-commit.ts";
 
 requirement(
   "a transaction sees its own writes, and later transactions see them too",
@@ -81,6 +83,9 @@ requirement(
 
     // A read that ignores a lock can also cause a lost update.
     await check(tools, { T1: "r y, w x 1, w y 1", T2: "r y, w y 2" });
+
+    // The commit is so slow that the auditor's retries find the lock again.
+    await checkSlowCommit(tools);
   },
 );
 
@@ -93,6 +98,9 @@ requirement(
 
     // The crashed transaction's version isn't the newest one of its primary anymore.
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, r x, w x 2; r y" }, { crashes: { T1: 1 } });
+
+    // Once the reader has resolved a lock, its next attempt finds another crashed client's.
+    await checkSecondLock(tools);
   },
 );
 
@@ -105,6 +113,9 @@ requirement(
 
     // The primary key has a newer version by the time that somebody asks about the crashed transaction.
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, r x, w x 2; r x, r y" }, faults);
+
+    // T2 rolls T1's lock on y forward, so its next prewrite of y meets a newer version.
+    await check(tools, { T1: "r y, w x 1, w y 1", T2: "r y, w z 2, w y 2" }, { timeouts: { T2: 1 } });
 
     // Your shard may use a timer to expire locks. A search has no clock, and could delay that timer until T2 has used
     // up its retries. So this case is simulated, with timers that fire on time.
