@@ -46,6 +46,9 @@ requirement(
 
     // A worker's second job needs the lock too.
     await search(tools, { jobs: [2] }, [...safety, oneHolder]);
+
+    // The job takes so long that the other worker hears `busy` several times.
+    await checkNoTakeover(tools, { ...pair, workMs: 2_000 });
   },
 );
 
@@ -81,6 +84,12 @@ requirement(
     await search(tools, pair, [noStaleWrite, doneMeansWritten], { pauses: { w1: 1 } });
     await sample(tools, shortJobs, [noStaleWrite, doneMeansWritten], { seeds: 30, faults: { pause: { w1: 0.4 } } });
     await checkStartsOver(tools);
+
+    // A fenced write arrives again, because its reply was lost.
+    await search(tools, pair, [noStaleWrite], { pauses: { w1: 1 }, drops: { "storage->w1": 1 } });
+
+    // A worker that has started over is fenced again.
+    await search(tools, { jobs: [1, 2] }, [noStaleWrite, doneMeansWritten], { pauses: { w1: 2 } });
 
     // A lock that never expires would pass the checks above.
     await checkTakeover(tools);
