@@ -1,13 +1,13 @@
 /**
- * A monitor that finds a No for a key that is certainly free. Reads alone would miss a leaked lock, since they may
+ * Monitors that find a No for a key that is certainly free. Reads alone would miss a leaked lock, since they may
  * ignore it.
  */
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Prepare, Tx } from "#given/messages.ts";
-import { findTransactions, groupOfNode, isDeposed, messageOf } from "./traffic.ts";
+import { findTransactions, groupOfNode, isDeposed, isReplica, messageOf } from "./traffic.ts";
 
-/** A script runs this transaction last: after it has decided all others, read the key, and paused. */
+/** A script runs this transaction last: after it has decided all others, and paused. */
 export const lastTx: Tx = "T99";
 
 interface Keys {
@@ -81,3 +81,36 @@ function checkNo(state: Keys, replica: NodeId, tx: Tx): Keys {
 
 /** A replica that hasn't been deposed doesn't reject an undecided transaction whose key is free. */
 export const grantsFreeKeys: Always = lasting(always("a Yes for a free key", keys, ({ violation }) => violation));
+
+interface LastVote {
+  readonly elected?: NodeId;
+  readonly hasTimedOut?: true;
+  readonly rejectedBy?: NodeId;
+}
+
+const lastVote: Monitor<LastVote> = {
+  name: "the vote on the last transaction",
+  watches: ["send", "timer", "wake"],
+  initial: () => ({}),
+  observe(state, event) {
+    if (state.hasTimedOut || state.rejectedBy) return state;
+    if (event.kind !== "send") return isReplica(event.node) ? { hasTimedOut: true } : state;
+
+    const message = messageOf(event);
+    if (message?.type === "elected") return { elected: event.to };
+
+    const isRejection = message?.type === "vote" && message.tx === lastTx && message.vote === "no";
+    return isRejection && !isDeposed(event.node, state.elected) ? { rejectedBy: event.node } : state;
+  },
+};
+
+/**
+ * Group A's leader votes Yes for the last transaction, unless a replica's timer has fired. Use it without faults, for a
+ * script without a read: a reader's retries come with the decisions, which would release a leaked lock.
+ */
+export const grantsLastTx: Always = always("no needless abort", lastVote, ({ rejectedBy }) => {
+  if (rejectedBy === undefined) return undefined;
+
+  const sentence = `${rejectedBy} votes No for ${lastTx}, although all other writers of its key have finished`;
+  return { code: "leaked-lock", sentence, nodes: [rejectedBy] };
+});

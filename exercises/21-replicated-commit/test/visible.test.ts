@@ -14,7 +14,7 @@
 
 import { requirement } from "@workbook/grading";
 import { announcesToAll, resolvesDoubts } from "./announcements.ts";
-import { grantsFreeKeys } from "./free-keys.ts";
+import { grantsFreeKeys, grantsLastTx, lastTx } from "./free-keys.ts";
 import { checkLongFaults, checkLongFaultsOfParticipant } from "./outlast.ts";
 import { abortsOnlyIfSlow, neverAborts } from "./properties.ts";
 import { fuzzParticipant, fuzzStore, fuzzTimeouts, simulateHandovers } from "./random-runs.ts";
@@ -71,6 +71,10 @@ requirement(
     // T2's abort can overtake its prepare, or arrive while that is being replicated.
     await checkParticipant(tools, { script: `prepare T2 ann=2, decide T2; pause; ${oneWrite}`, replicas: 1 });
 
+    // T2's prepare arrives again after its No, while T1 still holds the key.
+    const rejected = "prepare T1 ann=1; prepare T2 ann=2; prepare T2 ann=2; decide T1";
+    await checkParticipant(tools, { script: rejected, replicas: 1 }, {}, [replicatedYes]);
+
     // T1's messages arrive again after T2 has overwritten its value.
     const twoWrites = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=2; decide T2; pause";
     await checkParticipant(tools, { script: `${twoWrites}; prepare T1 ann=1, decide T1; get ann`, replicas: 1 });
@@ -112,6 +116,10 @@ requirement(
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
     await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
 
+    // The successor learns of an abort only from the log. T1's key is free, and its late prepare doesn't lock it again.
+    const aborted = `prepare T1 ann=1; abort T1; pause; prepare T1 ann=1; pause; prepare ${lastTx} ann=99`;
+    await checkParticipant(tools, { script: aborted, replicas: 2 }, {}, [grantsLastTx]);
+
     // A duplicate of `elected` must not wipe out what the successor has promised since the first one.
     const rivals = { script: "prepare T1 ann=1; prepare T2 ann=2; decide T1", replicas: 2 };
     await checkParticipant(tools, rivals, { timeouts: failover("A"), duplicates: { "logA->A2": 1 } });
@@ -142,6 +150,9 @@ requirement(
 
     // A repeated `begin` gets the decision again.
     await checkStore(tools, { script: "begin T1 ann=1; begin T1 ann=1", replicas: "C1 A1" });
+
+    // That goes for an abort too, even if the key is free by then.
+    await checkStore(tools, { script: "begin T1 ann=1, begin T2 ann=2; begin T2 ann=2", replicas: "C1 A1" });
 
     // Group A gets its prepare twice, and so votes twice. That says nothing about B.
     const twoGroups = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 B1" };
