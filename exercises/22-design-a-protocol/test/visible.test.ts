@@ -91,6 +91,16 @@ requirement(
     await search(tools, [fewSeats], restarting({ airline: 1 }));
     await search(tools, [fewRooms], restarting({ hotel: 1 }));
     await sample(tools, { ...lossy, crash: { airline: 0.4, hotel: 0.4 } });
+
+    // A refusal is a promise too. A provider gives up a trip, restarts, and then gets a late request for it.
+    for (const provider of ["airline", "hotel"])
+      await search(tools, [single], { ...restarting({ [provider]: 1 }), timeouts: 1 });
+
+    // Ann is refused for lack of stock, and Ben's trip falls through. A duplicate of her request finds the stock free.
+    for (const provider of ["airline", "hotel"]) {
+      const late = { timeouts: { [provider]: 1 }, duplicates: { "ann->agency": 1 } };
+      await search(tools, [rivals], { ...restarting({ [provider]: 1 }), ...late });
+    }
   },
 );
 
