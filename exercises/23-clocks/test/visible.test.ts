@@ -52,6 +52,9 @@ requirement(
   async (tools) => {
     await search(tools, { story: "audit-during-commit", fast: ["bob"] }, [whole]);
     await search(tools, { story: "audit-during-commit" }, [whole]);
+
+    // Bob's gateway retries early, so its read can find the same lock again.
+    await search(tools, { story: "audit-during-commit", fast: ["bob"] }, [whole], { timeouts: { bob: 2 } });
   },
 );
 
@@ -70,6 +73,9 @@ requirement(
     await search(tools, { story: "race" }, [whole]);
     await search(tools, { story: "race-with-two-audits", fast: ["bob"] }, [whole]);
     await search(tools, { story: "race-on-three-shards", fast: ["bob"] }, [whole]);
+
+    // Bob's read of x waits for Ann's deposit. Its retry is served just before her transfer arrives.
+    await search(tools, { story: "race-after-a-wait", fast: ["bob"] }, [whole], { timeouts: { bob: 1 } });
   },
 );
 
@@ -106,5 +112,8 @@ requirement(
 
     // Bob's deposit lets time pass while x recovers.
     await search(tools, { story: "race-after-a-deposit", fast: ["bob"] }, safety, restarting({ x: 1 }));
+
+    // Ann retries a prepare that x has turned away, and x is still recovering.
+    await search(tools, { story: "race", fast: ["bob"] }, safety, { ...restarting({ x: 1 }), timeouts: { ann: 1 } });
   },
 );
