@@ -30,6 +30,9 @@ requirement(
 
     // The second move finds the range at its destination already.
     await checkArrival(tools, { story: "deposit-afterwards", stops: ["b", "b"] }, beforeCleanUp);
+
+    // Ann retries while the range is still frozen. A delete may safely run twice, so it needs no receipt.
+    await search(tools, { story: "delete" }, { timeouts: { ann: 1 } }, beforeCleanUp);
   },
 );
 
@@ -74,6 +77,7 @@ requirement(
 
     // The fence must not keep a from serving the range when it comes back.
     await checkArrival(tools, { story: "deposit-afterwards", stops: ["b", "a"] });
+    await search(tools, { story: "read", stops: ["b", "a"] }, restartOf("a"));
   },
 );
 
@@ -93,6 +97,9 @@ requirement(
     await search(tools, { story: "transfer-and-read" });
     await search(tools, { story: "aborted-transfer" }, { drops: { "a->ann": 1 } });
     await checkArrival(tools, { story: "transfers" });
+
+    // A lost request keeps the transfer in doubt for so long that the mover's retry finds it still there.
+    await search(tools, { story: "transfer" }, { drops: { "ann->a": 1 } });
   },
 );
 
@@ -117,6 +124,9 @@ requirement(
     await search(tools, { story: "deposit" }, { timeouts: { a: 1 } });
     await searchEach(tools, { story: "transfer" }, [["the mover dies"], ["a times out"]]);
     await searchEach(tools, { story: "deposit", stops: ["b", "a"] }, [["the mover dies"], ["b times out"]]);
+
+    // If the first move is cancelled, the second one has to stop the source again.
+    await searchEach(tools, { story: "deposit", stops: ["b", "b"] }, [["a times out"]]);
   },
 );
 
