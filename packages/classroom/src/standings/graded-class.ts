@@ -3,6 +3,7 @@
  * student and task, namely the submission, the grader's result, the grade, and the reason if the grade is empty.
  */
 
+import { setFlagsFromString } from "node:v8";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -31,9 +32,12 @@ import {
   roundPoints,
   withFinalPoints,
 } from "../grade/make-gradebook.ts";
-import { type Result, Results, resultKey } from "../grade/results.ts";
+import { Results, resultKey } from "../grade/results.ts";
 import { applyWeights } from "../grade/weights.ts";
 import { listExcused } from "./excused.ts";
+import { internResult } from "./interned-results.ts";
+
+const minGradesOfLargeClass = 1000;
 
 /** A class with its grades. */
 export type ClassData = Readonly<ReturnType<typeof readClass>>;
@@ -46,6 +50,9 @@ export type ClassData = Readonly<ReturnType<typeof readClass>>;
 export function readClass(dir: string, unpublished?: Gradebook) {
   const folder = classFolder(dir);
   const gradebook = unpublished ?? readData(folder.gradebook, gradebookSchema);
+  // By default, V8 lets a heap grow to four times its live size before it collects the garbage.
+  if (gradebook.grades.length >= minGradesOfLargeClass) setFlagsFromString("--heap-growing-percent=30");
+
   const submissions = readSubmissions(folder);
   const { settings, collection } = submissions;
   const submissionOf = createLookup(collection.submissions);
@@ -62,8 +69,7 @@ export function readClass(dir: string, unpublished?: Gradebook) {
   const results = new Results(folder.results);
   const resultOf = memoize((key: string) => {
     const result = results.get(key);
-    if (result) shareEqualPaths(result);
-    return result && applyWeights(result, gradebook.weights?.[result.task]);
+    return result && applyWeights(internResult(result), gradebook.weights?.[result.task]);
   });
 
   return {
@@ -87,16 +93,6 @@ export function readClass(dir: string, unpublished?: Gradebook) {
     /** The platform's mark, if it excuses a student from a task. @internal */
     excuseFor: createLookup(listExcused(folder, settings, submissions.students)),
   };
-}
-
-/**
- * Saves memory by interning the lists of lines that each step executed. All of a class's results stay loaded, and most
- * steps of a submission's runs execute the same lines.
- */
-function shareEqualPaths({ records }: Result): void {
-  const intern = memoize((json: string) => JSON.parse(json));
-  for (const step of records.flatMap(({ run }) => run?.steps ?? []))
-    if (step.path) Object.assign(step, intern(JSON.stringify({ code: step.code, path: step.path })));
 }
 
 /** After a Git merge, the stored gradebook may know the manual grades of only one side. */

@@ -1,0 +1,35 @@
+/**
+ * Interns results, because all of a class's stay loaded. A command reads its class several times, students with the
+ * same bug often have the same run, and most steps of a submission's runs execute the same lines.
+ */
+import { type Result, sha256 } from "../grade/results.ts";
+
+/** By the hash of their JSON. The references are weak, so a class that nobody uses any more is freed. */
+const interned = new Map<string, WeakRef<object>>();
+
+/** Returns an equal result, which mustn't be changed. */
+export function internResult(result: Result): Result {
+  return intern(result, () => {
+    for (const record of result.records) {
+      const { run } = record;
+      if (!run) continue;
+
+      const internPaths = () => {
+        for (const step of run.steps)
+          if (step.path) Object.assign(step, { code: step.code && intern(step.code), path: intern(step.path) });
+      };
+      Object.assign(record, { run: intern(run, internPaths) });
+    }
+  });
+}
+
+/** @param internParts is called if the value is the first of its kind */
+function intern<Value extends object>(value: Value, internParts = () => {}): Value {
+  const hash = sha256(JSON.stringify(value), 32);
+  const known = interned.get(hash)?.deref();
+  if (known) return known as Value;
+
+  internParts();
+  interned.set(hash, new WeakRef(value));
+  return value;
+}
