@@ -11,6 +11,8 @@ type RequiredRecord =
   | "free"
   /** It has a record, so it may vote Yes. */
   | "promise kept"
+  /** It has just forced a second record before its Yes, as in group commit, so it may also decide. */
+  | "both kept"
   /** The coordinator, or a participant that has voted Yes. It must force a record before it decides. */
   | "bound"
   /** It has just forced a record, so it may decide. */
@@ -61,14 +63,18 @@ function nextState(event: Observed, need: RequiredRecord): RequiredRecord {
     case "stable":
     case "compact":
       if (need === "free") return "promise kept";
+      if (need === "promise kept") return "both kept";
       return need === "bound" ? "decision kept" : need;
     case "crash":
+      if (need === "both kept") return "promise kept";
       return hasJustForced ? "remembered" : need;
     case "send":
-      return is(event.message, { type: "vote", vote: "yes" }) ? "bound" : need;
+      if (!is(event.message, { type: "vote", vote: "yes" })) return need;
+      return need === "both kept" ? "decision kept" : "bound";
     default:
       // A new handler starts. A node decides in the same handler that forces the decision, so the record that it forced
       // earlier must have been something else.
+      if (need === "both kept") return "promise kept";
       return hasJustForced ? "bound" : need;
   }
 }

@@ -167,14 +167,22 @@ interface Cancellation {
   readonly handled?: boolean;
   /** Whether the order was shipped before or after shipping handled the cancellation. */
   readonly shipped?: "before" | "after";
+  /** The shipment was written before that, and isn't forced yet, as in group commit. A crash may still undo it. */
+  readonly isWritten?: boolean;
 }
 
 const cancellations: Monitor<Readonly<Record<string, Cancellation>>> = {
   name: "cancellations",
-  watches: ["emit", "stable", "compact"],
+  watches: ["emit", "write", "stable", "compact", "crash"],
   initial: () => ({}),
   observe: (all, event) => {
     if (event.node !== "shipping") return all;
+    if (event.kind === "crash")
+      return Object.fromEntries(Object.entries(all).flatMap(([saga, known]) => withoutWrite(saga, known)));
+    if (event.kind === "write") {
+      const saga = effectOf({ ...event, kind: "stable" })?.saga;
+      return saga === undefined || all[saga] ? all : { ...all, [saga]: { isWritten: true } };
+    }
     if (event.kind === "emit") {
       const { type, saga } = event.observation as { type: string; saga: string };
       return type === "handled" ? { ...all, [saga]: { ...all[saga], handled: true } } : all;
@@ -192,8 +200,12 @@ function storedRecords(event: Observed): readonly Plain[] {
 }
 
 /** Records only the first shipment, because a compacted log contains the earlier shipments again. */
-function withShipment(before: Cancellation = {}): Cancellation {
-  return before.shipped ? before : { ...before, shipped: before.handled ? "after" : "before" };
+function withShipment({ isWritten, ...before }: Cancellation = {}): Cancellation {
+  return before.shipped ? before : { ...before, shipped: before.handled && !isWritten ? "after" : "before" };
+}
+
+function withoutWrite(saga: string, { isWritten: _, ...rest }: Cancellation): [string, Cancellation][] {
+  return Object.keys(rest).length === 0 ? [] : [[saga, rest]];
 }
 
 /** Shipping never ships an order after receiving its cancellation. */

@@ -1,6 +1,7 @@
 /** Code that puts work off gets a true verdict. */
 import { always, type Context, clusterMonitor, defineCluster, eventually, none, sometimes } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
+import type { RequirementBody } from "../src/requirements/test-case.ts";
 import type { SearchOptions } from "../src/searches/search-options.ts";
 import { createGrader, expectResult } from "./support.ts";
 
@@ -64,6 +65,9 @@ const aborts = sometimes("an abort", ({ nodes }) => nodes.some(({ decision }) =>
 const neverAborts = always("no abort", clusterMonitor, (view) => (aborts.reached(view) ? "it aborts" : undefined));
 const decides = eventually("a decision", ({ nodes }) => nodes.some(({ decision }) => decision !== undefined));
 
+const question = { do: "deliver", from: "client", to: "server" } as const;
+const answer = { do: "deliver", from: "server", to: "client" } as const;
+
 function check(params: Params, options: Omit<SearchOptions, "network">) {
   return grade(async ({ explore }) => expectResult(await explore(service(params), options)).toHold());
 }
@@ -77,6 +81,15 @@ describe("work that is put off by 0 ms", () => {
   it("can be overtaken by an early timeout", async () => {
     const record = await check({ pauses: [0] }, { faults: { ...none, timeouts: 1 }, always: [neverAborts] });
     expect(record).toMatchObject({ status: "failed", notes: [] });
+  });
+
+  it.each([
+    { script: "a graded script", points: 1, commands: [question, answer] },
+    { script: "a learner's own script that settles", points: 0, commands: [{ do: "settle" }] as const },
+  ])("is done in $script", async ({ points, commands }) => {
+    const body: RequirementBody = async ({ play }) =>
+      expectResult(await play(service({ pauses: [0, 0] }), commands, { eventually: [decides] })).toHold();
+    expect(await grade(body, { points })).toMatchObject({ status: "passed" });
   });
 
   it("doesn't hold them up forever in an endless loop", async () => {

@@ -99,7 +99,11 @@ function playAsSearch(
       const executor = firstOf(executors);
       const recorder = new RecordingExecutor(executor);
       const liveRun = isLong ? recorder.follow(executor.begin()) : undefined;
-      const ending = await playCommands(cluster, commands, options, recorder, liveRun).finally(() => liveRun?.close());
+      // A graded script must fit any correct code. A learner's own one fits their code, and says what happens when.
+      const playOptions = { ...options, finishesDeferredWork: context.testCase.options.points > 0 };
+      const ending = await playCommands(cluster, commands, playOptions, recorder, liveRun).finally(() =>
+        liveRun?.close(),
+      );
 
       return {
         ...noFindings,
@@ -119,14 +123,22 @@ interface Ending extends Pick<ScriptRun, "run" | "choices"> {
 async function playCommands(
   cluster: Cluster,
   commands: readonly NodeCommand[],
-  { always = [], eventually = [] }: PlayOptions,
+  { always = [], eventually = [], finishesDeferredWork }: PlayOptions & { readonly finishesDeferredWork: boolean },
   recorder: RecordingExecutor,
   liveRun: LiveRun | undefined,
 ): Promise<Ending> {
   const readMonitor = createMonitorReader(cluster);
   const onStep = (run: Run) => checkStep(run, always, recorder, readMonitor);
   const maxSteps = countAllowedSteps(cluster, commands);
-  const scriptRun = new ScriptRun({ cluster, network: "multiset", executor: recorder, liveRun, maxSteps, onStep });
+  const scriptRun = new ScriptRun({
+    cluster,
+    network: "multiset",
+    executor: recorder,
+    liveRun,
+    maxSteps,
+    finishesDeferredWork,
+    onStep,
+  });
   const findMissedGoal = () => {
     const goal = eventually.find(({ monitor, reached }) => !reached(readMonitor(monitor, scriptRun.run)));
     return goal && recorder.todo === undefined ? endsWithout(goal.name) : undefined;

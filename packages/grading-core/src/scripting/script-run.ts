@@ -17,6 +17,7 @@ import {
 import { canHappen, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import * as z from "zod";
 import { sum } from "../numbers.ts";
+import { findDeferredWork } from "../searches/floods.ts";
 
 /** The node events whose only argument is the node's name. Nodes start automatically. */
 const { start: _, crash: __, ...otherEvents } = nodeEvents;
@@ -135,6 +136,8 @@ export interface ScriptOptions {
   readonly maxSteps?: number;
   /** Runs the nodes in place of the executor, and keeps no trace. The script can't delay a crash then. */
   readonly liveRun?: LiveRun | undefined;
+  /** True if the nodes do the work that they put off before the next command, so that a script needn't know of it. */
+  readonly finishesDeferredWork?: boolean;
   /** Called after each step. It may end the script by throwing. */
   readonly onStep?: (run: Run) => void;
 }
@@ -165,6 +168,11 @@ export class ScriptRun {
     if (command.do === "crash" && command.after !== undefined) return this.planCrash(command.node, command.after);
 
     await this.start();
+    await this.dispatch(command);
+    if (this.options.finishesDeferredWork) await this.finishDeferredWork();
+  }
+
+  private dispatch(command: NodeCommand): Promise<void> {
     switch (command.do) {
       case "deliver":
       case "lose":
@@ -213,6 +221,7 @@ export class ScriptRun {
     for (const id of this.names) await this.perform({ kind: "start", node: id });
     for (const id of this.deferredCrashes ?? []) await this.perform({ kind: "crash", node: id, survivors: 0 });
     this.deferredCrashes = undefined;
+    if (this.options.finishesDeferredWork) await this.finishDeferredWork();
   }
 
   /** True if every node is up, and no message can be delivered. */
@@ -221,8 +230,17 @@ export class ScriptRun {
   }
 
   private async settle(): Promise<void> {
-    for (let next = this.listDeliverable()[0]; next !== undefined; next = this.listDeliverable()[0])
+    for (;;) {
+      await this.finishDeferredWork();
+      const [next] = this.listDeliverable();
+      if (next === undefined) return;
       await this.perform({ kind: "deliver", message: next });
+    }
+  }
+
+  private async finishDeferredWork(): Promise<void> {
+    for (let next = findDeferredWork(this.run.model); next; next = findDeferredWork(this.run.model))
+      await this.perform(next);
   }
 
   private fireTimer(id: NodeId, name?: string): Promise<void> {

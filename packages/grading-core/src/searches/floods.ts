@@ -53,7 +53,8 @@ function findDelivery(model: ClusterModel): Choice | undefined {
   return undefined;
 }
 
-function findDeferredWork({ nodes }: ClusterModel): Choice | undefined {
+/** The oldest work that the first such node has put off by 0 ms. */
+export function findDeferredWork({ nodes }: ClusterModel): Choice | undefined {
   for (const { id, status, local } of nodes) {
     const timer = status === "up" && local.timers.find(isDeferredWork);
     if (timer) return expiryChoice(id, timer.input, false);

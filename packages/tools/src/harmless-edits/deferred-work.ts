@@ -1,6 +1,6 @@
 /** The edits that make a class put work off, as real code does: with one alarm for all its deadlines, or group commit. */
 import ts from "typescript";
-import { type Edit, findOnTimer, redirectCalls } from "./edits.ts";
+import { type Edit, type Insert, redirectCalls } from "./edits.ts";
 
 const alarmMembers = `
   dueAt = new Map();
@@ -9,7 +9,9 @@ const alarmMembers = `
   setAlarm() {
     if (this.dueAt.size === 0) return this.ctx.cancelTimer("alarm");
     this.ctx.setTimer("alarm", Math.max(0, Math.min(...this.dueAt.values()) - this.ctx.now()));
-  }
+  }`;
+
+const alarmHandler = `
   onTimer() {
     for (const [name, at] of [...this.dueAt]) {
       if (at > this.ctx.now() || this.dueAt.get(name) !== at) continue;
@@ -21,11 +23,14 @@ const alarmMembers = `
 
 /** Replaces a class's timers with one, which is set for the earliest deadline. */
 export const deadlines: Edit = ({ node }, insert) => {
-  const onTimer = findOnTimer(node);
-  if (!onTimer) return;
+  if (!ts.isClassDeclaration(node)) return;
 
-  insert(onTimer.parent.members.pos, toOneLine(alarmMembers));
-  insert(onTimer.name.getStart(), "handleDeadline", onTimer.name.getWidth());
+  const onTimer = node.members.filter(ts.isMethodDeclaration).find(({ name }) => name.getText() === "onTimer");
+  if (onTimer) {
+    insert(onTimer.name.getStart(), "handleDeadline", onTimer.name.getWidth());
+    insert(onTimer.end, toOneLine(alarmHandler));
+  }
+  addMembers(node, alarmMembers, insert);
   redirectCalls(node, { setTimer: "setDeadline", cancelTimer: "clearDeadline" }, insert);
 };
 
@@ -51,15 +56,11 @@ const batchMembers = `
   emitAfterBatch(value) { this.holdOrRun({ kind: "emit", value }); }
   callAfterBatch(to, request, options) { this.commitBatch(); return this.ctx.call(to, request, options); }`;
 
-/**
- * Makes a class force its records together, after a sleep of 0 ms. Whatever others could see waits until then. A
- * handler's return value can't be held back, so a class that replies that way stays as it is.
- */
+/** Makes a class force its records together, after a sleep of 0 ms. Its messages and reports wait until then. */
 export const groupCommit: Edit = ({ node }, insert) => {
-  if (!ts.isClassDeclaration(node) || !node.getText().includes("this.ctx.log.force(")) return;
-  if (node.members.filter(ts.isMethodDeclaration).some(returnsReply)) return;
+  if (!ts.isClassDeclaration(node)) return;
 
-  insert(node.members.pos, toOneLine(batchMembers));
+  addMembers(node, batchMembers, insert);
   const methods = {
     "log.force": "addToBatch",
     send: "sendAfterBatch",
@@ -70,9 +71,9 @@ export const groupCommit: Edit = ({ node }, insert) => {
   redirectCalls(node, methods, insert);
 };
 
-function returnsReply({ name, type }: ts.MethodDeclaration): boolean {
-  const isHandler = /^on[A-Z]/.test(name.getText());
-  return isHandler && type !== undefined && !["void", "Promise<void>"].includes(type.getText());
+/** Only the class that stores the context gets them, and its subclasses inherit them. */
+function addMembers(node: ts.ClassDeclaration, members: string, insert: Insert): void {
+  if (node.getText().includes("this.ctx = ctx")) insert(node.members.pos, toOneLine(members));
 }
 
 /** The edited file keeps its line numbers. */

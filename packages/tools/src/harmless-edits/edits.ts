@@ -95,16 +95,6 @@ export function redirectCalls(node: ts.Node, methods: Readonly<Record<string, st
   }
 }
 
-/** The `onTimer` of a class that sets timers, unless it shares them with a base class. */
-export function findOnTimer(node: ts.Node) {
-  const callees = listCalls(node).map(({ expression }) => expression.getText());
-  const hasOwnTimers = callees.includes("this.ctx.setTimer") && !callees.includes("super.onTimer");
-  if (!ts.isClassDeclaration(node) || !hasOwnTimers) return undefined;
-
-  const onTimer = node.members.filter(ts.isMethodDeclaration).find(({ name }) => name.getText() === "onTimer");
-  return onTimer?.body && { parent: node, name: onTimer.name, parameters: onTimer.parameters, body: onTimer.body };
-}
-
 /** Edits each class of a file, or each of its exported functions if it has no class. Every line keeps its number. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
   const insertions = new Map<number, { added: string; end: number }>();

@@ -1,11 +1,12 @@
 /** The edit that runs each timer and sleep as several shorter ones, as code does that polls or counts ticks. */
 import ts from "typescript";
-import { type Edit, findOnTimer, type Insert, listCalls, redirectCalls } from "./edits.ts";
+import { type Edit, type Insert, listCalls, redirectCalls } from "./edits.ts";
 
 export function ticks(count: number): Edit {
   return ({ node }, insert) => {
-    for (const call of listCalls(node)) splitSleep(call, count, insert);
-    splitTimers(node, count, insert);
+    const calls = listCalls(node);
+    for (const call of calls) splitSleep(call, count, insert);
+    if (ts.isClassDeclaration(node)) splitTimers(node, calls, count, insert);
   };
 }
 
@@ -20,10 +21,11 @@ function splitSleep(call: ts.CallExpression, count: number, insert: Insert): voi
   insert(delay.getStart(), `wholeMs / ${count}`, delay.getWidth());
 }
 
-/** Makes a class count the ticks of each timer. */
-function splitTimers(node: ts.Node, count: number, insert: Insert): void {
-  const onTimer = findOnTimer(node);
-  if (!onTimer) return;
+/** Makes a class count the ticks of each timer. One that shares its timers with a base class stays as it is. */
+function splitTimers(node: ts.ClassDeclaration, calls: readonly ts.CallExpression[], count: number, insert: Insert) {
+  const callees = calls.map(({ expression }) => expression.getText());
+  const onTimer = node.members.filter(ts.isMethodDeclaration).find(({ name }) => name.getText() === "onTimer");
+  if (!onTimer?.body || !callees.includes("this.ctx.setTimer") || callees.includes("super.onTimer")) return;
 
   const members = [
     "countdowns = new Map();",
@@ -31,7 +33,7 @@ function splitTimers(node: ts.Node, count: number, insert: Insert): void {
     "stopCountdown(name) { this.countdowns.delete(name); this.ctx.cancelTimer(name); }",
     "countDown(name) { const left = this.countdowns.get(name); if (left && --left.ticks > 0) this.ctx.setTimer(name, left.ms); else this.countdowns.delete(name); return this.countdowns.has(name); }",
   ];
-  insert(onTimer.parent.members.pos, ` ${members.join(" ")}`);
+  insert(node.members.pos, ` ${members.join(" ")}`);
   redirectCalls(node, { setTimer: "startCountdown", cancelTimer: "stopCountdown" }, insert);
 
   const [parameter] = onTimer.parameters;

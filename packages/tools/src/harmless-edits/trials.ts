@@ -24,6 +24,12 @@ const constants = [10, 100, 1_000, 10_000, 100_000];
 const tickCounts = [3, 5, 20];
 
 /**
+ * In these exercises, a handler replies or acknowledges by returning. The edit for group commit can't hold that back
+ * until the record is forced, so it would be a bug there.
+ */
+const cannotHoldBack = new Set(["12", "13", "19", "20", "24"]);
+
+/**
  * What is tried on one exercise. The waiting mutants are all those that need an early timeout. The environment variable
  * SEED picks other constants, numbers of ticks and sampled mutants.
  */
@@ -41,7 +47,7 @@ export function planTrials(root: string, id: string) {
     all: [truncatedString(length), sizeWarning(limit), statistics, timestamp, journal, backoff],
     ticks: [ticks(rng.oneOf(tickCounts))],
     deadlines: [deadlines],
-    "group-commit": [groupCommit],
+    "group-commit": cannotHoldBack.has(id.slice(0, 2)) ? [] : [groupCommit],
   } satisfies Record<string, Edit[]>;
 
   const waitingMutants = mutants.filter(({ setting }) => setting?.includes(faultKinds.timeouts.noun));
