@@ -48,7 +48,7 @@ async function send(method: string, path: string, body?: unknown, overrides: Hea
   const outgoing = request(`${origin}/__work/${id}/${path}`, { method, headers, agent: false });
 
   const [response] = await once(outgoing.end(JSON.stringify(body)), "response");
-  return { status: response.statusCode, ...((await json(response)) as Snapshot & { code?: string }) };
+  return { status: response.statusCode, ...((await json(response)) as Snapshot & { code?: string; name?: string }) };
 }
 
 const create = (path: string, text = "new") => send("PUT", "src/files", { path, text, replaces: null });
