@@ -62,6 +62,7 @@ export const stories = {
   },
   "race-after-a-deposit": { ann: [pay(1, both)], bob: [pay(2, x), audit(both)] },
   "race-after-a-wait": { ann: [pay(1, x), pay(2, both)], bob: [audit(both)] },
+  "race-with-a-late-audit": { ann: [pay(1, both)], bob: [pay(2, x), audit(both, { isLate: true })] },
   // Ann's audit pushes her deposit above every clock. An audit that moves up to that timestamp then races a payment.
   "race-after-a-push": {
     ann: [audit(["z"]), pay(1, ["z"], { phones: "bob" }), pay(2, both)],

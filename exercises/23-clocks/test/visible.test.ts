@@ -76,6 +76,9 @@ requirement(
 
     // Bob's read of x waits for Ann's deposit. Its retry is served just before her transfer arrives.
     await search(tools, { story: "race-after-a-wait", fast: ["bob"] }, [whole], { timeouts: { bob: 1 } });
+
+    // Ann's prepare waits for Bob's deposit, and x serves his read before her retry.
+    await search(tools, { story: "race-with-a-late-audit" }, [whole], { timeouts: { ann: 1 } });
   },
 );
 
