@@ -16,6 +16,12 @@ it("a timer ends no sooner than its delay, even without a runner's clock", () =>
   }
 });
 
+it("a replayed timer fires at exactly its recorded time, so that a stored run stays the same", () => {
+  const local = applyEffects(new LocalState(0, [], 0.1), { kind: "setTimer", name: "t", ms: 0.2 });
+  local.receive({ kind: "timer", name: "t", at: 0.3 });
+  expect(local.clock).toBe(0.3);
+});
+
 it("work that two steps put off by 0 ms is done in their order", () => {
   const local = applyEffects(new LocalState(0, []), { kind: "sleep", sleep: 1, ms: 0 });
   local.receive({ kind: "deliver", from: "client", message: { type: "request" } });

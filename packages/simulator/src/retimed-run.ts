@@ -340,7 +340,7 @@ export class RetimedRun extends SimulatedRun {
     const key = timerKey(timer.input);
     const perform = () => {
       if (!this.currentMove) this.firedAhead.add(`${node.id} ${key}`);
-      return this.cluster.expire(node, timer);
+      return this.fire(node, timer);
     };
 
     const dueMs = this.awakeMs + delayOf(timer);

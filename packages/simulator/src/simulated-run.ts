@@ -355,7 +355,7 @@ export class SimulatedRun implements Driver {
         return cluster.deliver(entry.subject);
       case "timer":
         this.countEvent(eventCodes.timer, entry.subject.node.index);
-        return cluster.expire(entry.subject.node, entry.subject.timer);
+        return this.fire(entry.subject.node, entry.subject.timer);
       case "recovery":
         if (isDownForGood(this.config, entry.subject)) return;
         this.countEvent(eventCodes.recovery, entry.subject.index);
@@ -366,6 +366,12 @@ export class SimulatedRun implements Driver {
       case "repeat":
         return this.retransmit(entry.subject.node, entry.subject.call);
     }
+  }
+
+  /** The queue's times are rounded, so they can be a floating-point error short of the deadline. No node may see that. */
+  protected fire(node: ModelNode, timer: PendingTimer): void | Promise<void> {
+    this.cluster.now = Math.max(this.cluster.now, timer.deadline);
+    return this.cluster.expire(node, timer);
   }
 
   /** Retransmits a call's request, unless it or its reply is in flight, and schedules the next attempt. */
