@@ -180,7 +180,7 @@ function requireOwnWords(flag: string, text: string | undefined): void {
   // An emoji or a smiley says something, but dots, dashes and question marks alone don't.
   const words = text.replace(/^[\s"'“”‘’<>[\]{}()]+|[\s"'“”‘’<>[\]{}()]+$/g, "");
   const isPlaceholder =
-    /^[\s.…⋯?_\p{Pd}]*$/u.test(words) || ["TEXT", "COMMENT", "REASON", "TODO"].includes(words.toUpperCase());
+    /^[\s.…⋯?_\p{Pd}]*$/u.test(words) || ["text", "comment", "reason", "todo"].includes(words.toLowerCase());
   if (isPlaceholder)
     throw new Error(`${flag} "${text}" is a placeholder, so nothing was changed; write what the student should read`);
 }
