@@ -1,5 +1,6 @@
 /** A learner's new folder. */
 
+import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createTempFolder } from "@workbook/test-kit";
@@ -63,6 +64,13 @@ describe("a learner's folder", () => {
       scripts: { grade: "workbook grade 00", typecheck: "workbook check 00" },
       imports: { "#given/*": "./given/*" },
     });
+  });
+
+  it("stops TypeDoc before it can replace a docs folder", () => {
+    const { status, stderr } = spawnSync(process.execPath, ["typedoc.config.js"], { cwd: folder, encoding: "utf8" });
+
+    expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining("npm start") });
+    expect(read("tsconfig.base.json").typedocOptions).toEqual({ out: ".workbook/typedoc" });
   });
 
   const entries = ["*", "grading/internal/function-tests", "properties/internal/anomalies"];

@@ -41,6 +41,12 @@ import { defineCourse } from "${vitestEntry}";
 export default defineCourse();
 `;
 
+/** TypeDoc's default output folder is `docs/`, which it would empty first. */
+const typedocConfig = `/** Stops \`npx typedoc\`, which would otherwise replace the folder \`docs/\`. */
+console.error("Your course comes with its API reference, so there's nothing to generate. To read it, run: npm start");
+process.exit(1);
+`;
+
 /** The files of an exercise that are copied unchanged. `src/` comes from the starter. */
 const exerciseFile = /^exercises\/[^/]+\/((README\.md|tsconfig\.json)$|(pictures|given|test|src)\/)/;
 
@@ -72,7 +78,7 @@ export function learnerFiles(course: Files): Files {
     const rewrite = rewriters.find(([pattern]) => pattern.test(path))?.[1];
     return rewrite ? [[path, () => Buffer.from(rewrite(read().toString("utf8"), path, course))]] : [];
   });
-  return new Map(files);
+  return new Map([...files, ["typedoc.config.js", () => Buffer.from(typedocConfig)]]);
 }
 
 function folderReadme(ids: readonly string[]): string {
@@ -112,7 +118,7 @@ function rewriteTsconfig(text: string): string {
     "@workbook/grading/internal/function-tests": [`${packages}/grading/src/function-tests.ts`],
     "@workbook/properties/internal/anomalies": [`${packages}/properties/src/isolation/report.ts`],
   };
-  return formatJson({ compilerOptions: { ...settings.compilerOptions, paths } });
+  return formatJson({ ...settings, compilerOptions: { ...settings.compilerOptions, paths } });
 }
 
 /**
