@@ -21,7 +21,7 @@ jobs:
         include:
           # Installs the packages, and runs the linter, the type checker and `npm test`.
           - { part: checks, command: .ci/run --quick }
-          - { part: packages, command: npm ci --no-audit && .ci/run --project unit --project 'slow:*' --project packed }
+          - { part: packages, command: "npm ci --no-audit && .ci/run --project unit --project 'slow:*' --project packed" }
           - { part: browser, command: npm ci --no-audit && .ci/run --project browser }
           - { part: graders, command: npm ci --no-audit && .ci/run --project graders }
     runs-on: ubuntu-latest
@@ -36,7 +36,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         if: ${{ github.event_name != 'schedule' }}
         with:
           path: .turbo/cache
@@ -44,12 +44,12 @@ jobs:
           restore-keys: gate-${{ matrix.part }}-
       - run: ${{ matrix.command }}
       # Also after a failure, so that the next push reuses the self-tests that passed.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() }}
         with:
           path: .turbo/cache
           key: gate-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ failure() }}
         with:
           name: failures-${{ matrix.part }}

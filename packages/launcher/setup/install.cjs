@@ -4,13 +4,16 @@ const { constants } = require("node:os");
 const { basename, join } = require("node:path");
 const { markInstalled, findMissingPackage, findUnlockedWorkspace } = require("./missing-packages.cjs");
 const { withLock } = require("./lock.cjs");
+const { listOtherPins, removeOtherVitests } = require("./one-vitest.cjs");
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 async function installWhatIsMissing(root) {
-  if (findMissingPackage(root) === undefined) return;
-  const onWait = () => log("Waiting for another command to finish installing the packages.");
-  await withLock(join(root, ".workbook", "installing"), () => install(root), onWait);
+  if (findMissingPackage(root) !== undefined) {
+    const onWait = () => log("Waiting for another command to finish installing the packages.");
+    await withLock(join(root, ".workbook", "installing"), () => install(root), onWait);
+  }
+  removeOtherVitests(root);
 }
 
 async function install(root) {
@@ -35,10 +38,13 @@ async function install(root) {
   throw Object.assign(new Error(`${reason}. Run the command again to retry.`), { exitCode });
 }
 
-/** `npm ci` rejects a lock file that lacks a workspace, such as an instructor's own exercise. */
+/**
+ * `npm ci` rejects a lock file that lacks a workspace, such as an instructor's own exercise. That of npm 10 also rejects
+ * one that lacks the Vitest which such an exercise pins.
+ */
 function chooseFirstCommand(root) {
   const unlocked = findUnlockedWorkspace(root);
-  if (unlocked === undefined) return ["ci"];
+  if (unlocked === undefined) return listOtherPins(root).length === 0 ? ["ci"] : ["install", "--no-save"];
 
   log(`Adding ${unlocked} to package-lock.json. To add it to the course's lists too, run: npm run check -- --write`);
   return ["install"];

@@ -1,12 +1,15 @@
 /**
  * npm's `prepare` script: builds the course site before packing, because an installed course has no tools to build it.
- * npm also runs this script after every installation, when it does nothing.
+ * npm also runs this script after every installation, when it only removes any second Vitest.
  */
 const { spawnSync } = require("node:child_process");
 const { existsSync } = require("node:fs");
 const { join, resolve } = require("node:path");
+const { removeOtherVitests } = require("./one-vitest.cjs");
 
 const root = join(__dirname, "..", "..", "..");
+removeOtherVitests(root);
+
 // npm sets `npm_package_resolved` only while packing. Drop it, so that an installation inside the build doesn't build
 // again.
 const { npm_command: command, npm_package_resolved: origin, ...env } = process.env;

@@ -74,6 +74,20 @@ it("the first command adds an exercise that the lock file lacks, which npm ci wo
   expect(calls()).toEqual([expect.stringMatching(/^install --include=dev /)]);
 });
 
+it("an exercise that pins another Vitest is installed without npm ci, and loses only its own Vitest", async () => {
+  const vitests = {
+    "node_modules/vitest": { version: "4.1.12" },
+    "exercises/50-own": { devDependencies: { vitest: "4.1.11" } },
+  };
+  write("package-lock.json", JSON.stringify({ packages: { ...packages, ...vitests } }));
+  const names = ["vitest", "@vitest/runner", "left-pad"];
+  for (const name of names) write(`exercises/50-own/node_modules/${name}/package.json`, "{}");
+
+  expect(await run()).toMatchObject({ code: 0 });
+  expect(calls()).toEqual([expect.stringMatching(/^install --no-save /)]);
+  expect(names.filter((name) => existsSync(join(root, "exercises/50-own/node_modules", name)))).toEqual(["left-pad"]);
+});
+
 it("two commands that start together install the packages once", async () => {
   const both = await Promise.all([run(), run()]);
   expect(both.map(({ code, stdout }) => `${code} ${stdout}`)).toEqual(["0 grade,00\n", "0 grade,00\n"]);

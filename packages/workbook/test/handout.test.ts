@@ -160,6 +160,19 @@ describe("a handout", () => {
     expect(lock).not.toContain("ioredis");
   });
 
+  it("locks only the course's Vitest, whatever an instructor's exercise pins", () => {
+    const lock = JSON.parse(textOf("package-lock.json"));
+    Object.assign(lock.packages, {
+      "exercises/50-own": { devDependencies: { vitest: "4.1.11" } },
+      "exercises/50-own/node_modules/vitest": { version: "4.1.11", dependencies: { "@vitest/spy": "4.1.11" } },
+      "exercises/50-own/node_modules/@vitest/spy": { version: "4.1.11" },
+    });
+
+    const { packages } = JSON.parse(learnerLock(JSON.stringify(lock)));
+    const ownEntries = Object.entries(packages).filter(([path]) => path.startsWith("exercises/50-own"));
+    expect(ownEntries).toEqual([["exercises/50-own", { devDependencies: { vitest: "*" } }]]);
+  });
+
   it("depends on no package that it lacks, which npm would look for in the registry", () => {
     const manifests = ["site", "tools", "workbook"].map((name) => textOf(`packages/${name}/package.json`));
     const texts = [learnerLock(textOf("package-lock.json")), ...manifests.map((text) => learnerPackage(text))];

@@ -15,8 +15,10 @@ export const dependencies: Rule = {
     const documentedNames = project.has(page) ? parseFirstColumn(project.text(page)) : [];
     return project.matching(/(^|\/)package\.json$/).flatMap((path) => {
       const { dependencies = {}, devDependencies = {} } = readManifest(project, path);
+      // The root's `overrides` choose an exercise's Vitest.
+      const isChosenByCourse = (name: string) => name === "vitest" && /^(exercises|solutions)\//.test(path);
       return Object.entries({ ...dependencies, ...devDependencies })
-        .filter(([name]) => !name.startsWith("@workbook/"))
+        .filter(([name]) => !name.startsWith("@workbook/") && !isChosenByCourse(name))
         .flatMap(([name, version]): Finding[] => {
           const line = project.lineAt(path, project.text(path).indexOf(`"${name}"`));
           const isPinned = /^(npm:.+@)?\d/.test(version);

@@ -217,6 +217,14 @@ describe("the project", () => {
     expect(found(dependencies, needs({ ink: "6.0.0" }))[0]).toMatch(/"ink" isn't listed in docs\/DEPENDENCIES.md/);
   });
 
+  it("lets only an exercise ask for any version of Vitest", () => {
+    const page = { "docs/DEPENDENCIES.md": "| package | for |\n| --- | --- |\n| vitest | x |\n" };
+    const manifest = JSON.stringify({ devDependencies: { vitest: "^4" } });
+
+    expect(found(dependencies, { ...page, "exercises/50-own/package.json": manifest })).toEqual([]);
+    expect(found(dependencies, { ...page, "packages/a/package.json": manifest })).toHaveLength(1);
+  });
+
   it("gives an installed course the same versions of the packages that its programs need", () => {
     const missing = (root: object, other: object) => {
       const files = { "package.json": { dependencies: root }, "packages/a/package.json": { dependencies: other } };

@@ -98,11 +98,29 @@ export function learnerLock(text: string, isIncluded: (path: string) => boolean 
   const packages = Object.fromEntries(
     learnerEntries.map(([path, entry]) => [path, withoutHiddenDependencies(entry, omittedNames)]),
   );
+  for (const folder of Object.keys(packages).filter((path) => /^exercises\/[^/]+$/.test(path))) {
+    packages[folder] = unpinVitest(packages[folder]!);
+    delete packages[`${folder}/node_modules/vitest`];
+  }
+
   const rootPackage = packages[""];
   if (rootPackage?.workspaces)
     packages[""] = { ...rootPackage, workspaces: rootPackage.workspaces.filter(isWorkspaceForLearners) };
 
   return formatJson({ ...lock, packages: reachablePackages(packages) });
+}
+
+/**
+ * An exercise's manifest, or its entry in the lock file, that accepts the course's Vitest. With another version, a
+ * student's `npm ci` would fail on npm 10.
+ */
+export function unpinVitest(entry: LockedPackage): LockedPackage {
+  const { dependencies, devDependencies } = entry;
+  return {
+    ...entry,
+    ...(dependencies?.["vitest"] && { dependencies: { ...dependencies, vitest: "*" } }),
+    ...(devDependencies?.["vitest"] && { devDependencies: { ...devDependencies, vitest: "*" } }),
+  };
 }
 
 /** Adds the exercises that were created since `npm install` last wrote the lock file. Without them, `npm ci` fails. */

@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { formatJson } from "@workbook/course/internal/json";
 import { dropInstructorSections } from "@workbook/course/internal/pages/instructor-sections";
 import { type Files, hashFiles, listCourseFiles } from "@workbook/course/internal/update/files";
 import { recordFile, writeRecord } from "@workbook/course/internal/update/record";
@@ -13,7 +14,7 @@ import { adaptPage } from "./edition-pages.ts";
 import { describeSelection, learnerReadme } from "./edition-readme.ts";
 import { addHiddenPoints, buildEditionRecords } from "./edition-records.ts";
 import { commandStubs, learnerChangelog, learnerPackage } from "./instructors-only.ts";
-import { learnerLock, learnerManifest, lockNewExercises } from "./learner-edition.ts";
+import { learnerLock, learnerManifest, lockNewExercises, unpinVitest } from "./learner-edition.ts";
 import { type BlackBoxChoices, listDisclosed, requireImports } from "./selection.ts";
 import { createWorkspaceFilter, listSourceFiles } from "./source-files.ts";
 
@@ -26,7 +27,9 @@ function createRewriters(
 ): Readonly<Record<string, (text: string) => string>> {
   const omittedNames = needsProtocols(root, ids) ? [] : ["@workbook/protocols"];
   const exercises = [...new Set(readTracks(root, ids).flatMap((track) => track.exercises))];
+  const rewriteExerciseManifest = (text: string) => formatJson(unpinVitest(JSON.parse(text)));
   return {
+    ...Object.fromEntries(ids.map((id) => [`exercises/${id}/package.json`, rewriteExerciseManifest])),
     // Updates need the record of file hashes, so Git must track it if the edition becomes a repository.
     ".gitignore": (text) => text.replace(/^\.workbook\/$/m, `.workbook/*\n!${recordFile}`),
     "README.md": (text) => describeSelection(learnerReadme(text), exercises, selection !== undefined),

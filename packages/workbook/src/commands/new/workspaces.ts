@@ -1,8 +1,5 @@
 /** The configuration that makes a new exercise and its solution npm workspaces. An author needn't edit it. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { createSharedScripts } from "@workbook/course/internal/exercise-scripts";
-import { root } from "@workbook/course/internal/installation";
 import { formatJson } from "@workbook/course/internal/json";
 import type { File } from "./example.ts";
 
@@ -30,7 +27,6 @@ function typecheckScripts(program: string): Record<string, string> {
 }
 
 function exerciseManifest(id: string): object {
-  const { dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   return {
     name: `@workbook/${id}`,
     ...common,
@@ -45,7 +41,7 @@ function exerciseManifest(id: string): object {
       ...createSharedScripts(),
     },
     dependencies: dependOn("checker", "grading", "harness", "properties", "simulator"),
-    devDependencies: { ...dependOn("course"), vitest: dependencies.vitest },
+    devDependencies: { ...dependOn("course"), vitest: "*" },
   };
 }
 
