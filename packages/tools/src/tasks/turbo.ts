@@ -26,6 +26,8 @@ export interface PlannedTask {
   readonly task: string;
   readonly directory: string;
   readonly command: string;
+  /** The ids of the tasks that run first. */
+  readonly dependencies: readonly string[];
   readonly cache: { readonly status: "HIT" | "MISS" };
   /** Hashes by path from the task's directory. */
   readonly inputs: Readonly<Record<string, string>>;

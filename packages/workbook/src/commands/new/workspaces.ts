@@ -10,6 +10,7 @@ export function workspaceFiles(id: string): File[] {
     [`exercises/${id}/vitest.config.ts`, vitestConfig],
     [`solutions/${id}/package.json`, formatJson(solutionManifest(id))],
     [`solutions/${id}/tsconfig.json`, tsconfig('"src", "variants"')],
+    [`solutions/${id}/turbo.json`, '{ "extends": ["//"], "tasks": { "test": { "cache": true } } }\n'],
   ];
 }
 
