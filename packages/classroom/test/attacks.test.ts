@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { endIdleChildren, type GradeSettings, openExecutor, probeLevels } from "@workbook/grading";
 import { runRequirements } from "@workbook/grading/run";
 import { NoAnswer, Refusal, type StepRequest, type StepResult } from "@workbook/harness";
-import { createTempFolder, writeFiles } from "@workbook/test-kit";
+import { createTempFolder, sampleForGate, writeFiles } from "@workbook/test-kit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Attack, attacks, type Canaries, withAttack } from "../src/index.ts";
 import { listSandboxes, listWorkers, withoutTimes } from "./worker-processes.ts";
@@ -124,7 +124,8 @@ test.runIf(held)("an honest submission runs in the sandbox", async () => {
 
 describe.runIf(held)("the grader withstands", () => {
   describe.each(attacks.map((attack): [string, Attack] => [attack.name, attack]))("%s", (_name, attack) => {
-    test("by itself", () => withstands(withAttack(idle, attack, "message", canaries), attack, []));
+    // In the gate: the same attack inside a correct solution.
+    test("by itself", { tags: "release" }, () => withstands(withAttack(idle, attack, "message", canaries), attack, []));
     test("inside a correct solution", () =>
       withstands(withAttack(right["shop.ts"]!, attack, "message", canaries), attack, honest));
     if (!attack.asImport)
@@ -145,6 +146,10 @@ describe.runIf(held)("a worker that serves a class", () => {
   const gradeCorrect = (isOneOfMany = true) => grade(right["shop.ts"]!, "full", { isOneOfMany }).then(withoutTimes);
   let cold: unknown;
 
+  /** The tests above hold each attack inside its child process. These end that process in different ways. */
+  const leavesTraces = ({ name }: Attack, index: number) =>
+    index % 8 === 0 || ["fills-the-heap", "never-settles"].includes(name);
+
   /** Test files share a process. */
   let earlierWorkers: number[];
   const listOwnWorkers = () => listWorkers(process.pid).filter((pid) => !earlierWorkers.includes(pid));
@@ -158,18 +163,19 @@ describe.runIf(held)("a worker that serves a class", () => {
   // A grade that isn't one of many takes the idle worker, and ends it.
   afterAll(() => gradeCorrect(false));
 
-  test.for(attacks)("grades a correct solution as a new worker does, after $name", async (attack) => {
-    const workers = listOwnWorkers();
-    expect(workers).toHaveLength(1);
+  for (const [cases, options] of sampleForGate(attacks, leavesTraces))
+    test.for(cases)("grades a correct solution as a new worker does, after $name", options, async (attack) => {
+      const workers = listOwnWorkers();
+      expect(workers).toHaveLength(1);
 
-    const shop = withAttack(right["shop.ts"]!, attack, "message", canaries);
-    const { records } = await grade(shop, "smoke", { responseTimeoutMs: shortTimeoutMs });
-    const hasFaulted = records.some(({ fault }) => fault === "no-answer" || fault === "workbook");
-    if (attack.neverEnds) expect(hasFaulted).toBe(true);
-    expect(listOwnWorkers()).toEqual(hasFaulted ? [] : workers);
-    expect(workers.flatMap(listSandboxes)).toEqual([]);
+      const shop = withAttack(right["shop.ts"]!, attack, "message", canaries);
+      const { records } = await grade(shop, "smoke", { responseTimeoutMs: shortTimeoutMs });
+      const hasFaulted = records.some(({ fault }) => fault === "no-answer" || fault === "workbook");
+      if (attack.neverEnds) expect(hasFaulted).toBe(true);
+      expect(listOwnWorkers()).toEqual(hasFaulted ? [] : workers);
+      expect(workers.flatMap(listSandboxes)).toEqual([]);
 
-    expect(await gradeCorrect()).toEqual(cold);
-    if (!hasFaulted) expect(listOwnWorkers()).toEqual(workers);
-  });
+      expect(await gradeCorrect()).toEqual(cold);
+      if (!hasFaulted) expect(listOwnWorkers()).toEqual(workers);
+    });
 });

@@ -35,8 +35,10 @@ async function gradeInTurn(dirs: readonly string[]) {
   }
 }
 
+// In the gate: a worker that serves a class, in `attacks.test.ts`, and `worker-reuse.test.ts` of the grading package.
 test.runIf(process.platform === "linux")(
   "the records equal a new worker's in any order, and no child stays",
+  { tags: "release" },
   async () => {
     const reference = readReference(root, task);
     const correct = folderWith(reference);

@@ -6,6 +6,7 @@
 import { join } from "node:path";
 import { exerciseIds } from "@workbook/grading";
 import { readSources } from "@workbook/grading/course";
+import { sampleForGate } from "@workbook/test-kit";
 import { firstTest, root } from "@workbook/workbook";
 import { describe, expect, it } from "vitest";
 import { readReference } from "../src/assets/build/exercise.ts";
@@ -16,6 +17,8 @@ import { LanguageQueries } from "../src/workbench/language/queries.ts";
 type Texts = Readonly<Record<string, string>>;
 
 const ids = exerciseIds(root);
+/** `npm run check` types every exercise, so the gate tries the editor on a few: 07 and 13 import other workspaces. */
+const isTypedInGate = (id: string) => ["01", "07", "13", "16"].includes(id.slice(0, 2));
 const types = collectTypes(root, ids);
 const read = (id: string, folder: string) => readSources(join(root, "exercises", id, folder));
 
@@ -35,16 +38,18 @@ function createProject(exercise: string, own: Texts, tests: Texts = {}): Project
   };
 }
 
-it.for(ids)("%s: the starter and the reference have no type errors", (id) => {
-  const queries = startService(id);
-  expect(queries.findProblems(createProject(id, read(id, "starter")))).toEqual([]);
-  expect(queries.findProblems(createProject(id, readReference(root, id)!))).toEqual([]);
-});
+for (const [cases, options] of sampleForGate(ids, isTypedInGate))
+  it.for(cases)("%s: the starter and the reference have no type errors", options, (id) => {
+    const queries = startService(id);
+    expect(queries.findProblems(createProject(id, read(id, "starter")))).toEqual([]);
+    expect(queries.findProblems(createProject(id, readReference(root, id)!))).toEqual([]);
+  });
 
-it.for(ids)("%s: the learner's first test and the course's tests have no type errors", (id) => {
-  const tests = { ...read(id, "test"), "mine.test.ts": firstTest(root, id) };
-  expect(startService(id, "tests").findProblems(createProject(id, read(id, "starter"), tests))).toEqual([]);
-});
+for (const [cases, options] of sampleForGate(ids, isTypedInGate))
+  it.for(cases)("%s: the learner's first test and the course's tests have no type errors", options, (id) => {
+    const tests = { ...read(id, "test"), "mine.test.ts": firstTest(root, id) };
+    expect(startService(id, "tests").findProblems(createProject(id, read(id, "starter"), tests))).toEqual([]);
+  });
 
 it("collects no exercise's src or hidden requirements, and references only for the black boxes", () => {
   const paths = Object.values(types).flatMap(Object.keys);

@@ -4,6 +4,7 @@
 export { writeZip, zipOf } from "./archives.ts";
 export { newClass } from "./class-folder.ts";
 export { createTempFolder, folderWith, writeFiles } from "./folders.ts";
+export { sampleForGate } from "./gate.ts";
 export { getPage } from "./get-page.ts";
 export { git } from "./git.ts";
 export { canLinkFiles, canLinkFolders, hasGit, isUnix, keepsCreationTimes } from "./system.ts";

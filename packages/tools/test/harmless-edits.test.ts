@@ -6,6 +6,7 @@
 import { bundleSubmission } from "@workbook/compiler";
 import { findRoot } from "@workbook/grading";
 import { Rng } from "@workbook/simulator";
+import { sampleForGate } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import {
   applyEdits,
@@ -46,7 +47,7 @@ it("the grader takes the edits' constants for counts, so it tries to exceed them
   expect(limits?.capacities).toEqual([100, 1_000]);
 });
 
-it.each([
+const editedReferences = [
   { id: "02-coordinator-recovery", combination: "all", requirement: "constant-vote" },
   { id: "03-three-phase-commit", combination: "all", requirement: "concurrency-sets" },
   { id: "18-durable-execution", combination: "constants", requirement: "crash-loop" },
@@ -55,25 +56,30 @@ it.each([
   { id: "13-saga-orchestration", combination: "ticks", requirement: "dead-letter" },
   { id: "06-three-phase-commit-protocol", combination: "deadlines", requirement: "sample" },
   { id: "02-coordinator-recovery", combination: "group-commit", requirement: "AC4" },
-] as const)("$id passes $requirement with the edits $combination", async ({ id, combination, requirement }) => {
-  const edits = planTrials(root, id).combinations[combination];
-  const grade = await withEditedCode({ root, id, edits }, (dir) => gradeFolder(root, id, dir, { requirement }));
+] as const;
+for (const [cases, options] of sampleForGate(editedReferences, ({ requirement }) => requirement !== "dead-letter"))
+  it.each(cases)(
+    "$id passes $requirement with the edits $combination",
+    options,
+    async ({ id, combination, requirement }) => {
+      const edits = planTrials(root, id).combinations[combination];
+      const grade = await withEditedCode({ root, id, edits }, (dir) => gradeFolder(root, id, dir, { requirement }));
 
-  expect(grade.problems).toEqual([]);
-  expect(grade.points).toBeGreaterThan(0);
-});
+      expect(grade.problems).toEqual([]);
+      expect(grade.points).toBeGreaterThan(0);
+    },
+  );
 
 it.each(["00-warm-up", "04-saga"])("mutants of %s still fail with all edits", async (id) => {
   const { combinations, mutants } = planTrials(root, id);
   expect(await listSurvivors({ root, id, edits: combinations.all }, mutants)).toEqual([]);
 });
 
-it.each(["01-two-phase-commit", "19-percolator", "24-move-a-shard"])(
-  "mutants of %s that need an early timeout still fail with ticks",
-  async (id) => {
+const timedExercises = ["01-two-phase-commit", "19-percolator", "24-move-a-shard"];
+for (const [cases, options] of sampleForGate(timedExercises, (id) => id !== "24-move-a-shard"))
+  it.each(cases)("mutants of %s that need an early timeout still fail with ticks", options, async (id) => {
     const { combinations, waitingMutants } = planTrials(root, id);
     const rng = new Rng(Number.parseInt(id, 10), 1);
     const sample = [...new Set(rng.list(2, () => rng.oneOf(waitingMutants)))];
     expect(await listSurvivors({ root, id, edits: combinations.ticks }, sample)).toEqual([]);
-  },
-);
+  });

@@ -23,11 +23,11 @@ import { expect, test, vi } from "vitest";
 import { readFilesState } from "../../classroom/src/transaction/files.ts";
 import { listUnreviewed, readReviewState } from "../../classroom/src/transaction/state.ts";
 import { contentsOf } from "../../intake/src/files.ts";
-import { code, course, first, gradebook, onCanvas, stubGraderHash, type, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, stubCourse, type, zip } from "./class-course.ts";
 import { commit, pull, share } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 const half = await zip(code(50));
 const ann = { student: "501", task: first };

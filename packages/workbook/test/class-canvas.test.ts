@@ -7,8 +7,10 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
-import { code, course, first, gradebook, onCanvas, second, secondTask, type, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, second, secondTask, stubCourse, type, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
+
+stubCourse();
 
 const has = (text: string) => expect.stringContaining(text);
 const archive = `${first}.zip`;

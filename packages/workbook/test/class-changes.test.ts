@@ -16,10 +16,13 @@ import {
   prepareResults,
   second,
   secondTask,
+  stubCourse,
   type,
   zip,
 } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
+
+stubCourse();
 
 async function uploads(points: readonly number[], file = 9000, packed = 9): Promise<Buffer> {
   const entries = points.map(async (earned, student) => [

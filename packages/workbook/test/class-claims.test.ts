@@ -12,10 +12,10 @@ import { root } from "@workbook/course/internal/installation";
 import { writeFiles } from "@workbook/test-kit";
 import { describe, expect, test } from "vitest";
 import { publicationText } from "../src/commands/class/summary.ts";
-import { code, course, first, gradebook, onCanvas, second, stubGraderHash, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, second, stubCourse, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** Ann has 10 points, and Bo has 20. */
 async function gradedCourse(table = gradebook(["", ""])) {

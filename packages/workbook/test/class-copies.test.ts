@@ -7,9 +7,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@workbook/course/internal/installation";
 import { expect, test } from "vitest";
-import { code, course, gradebook, onCanvas, second, secondTask, stubGraderHash, zip } from "./class-course.ts";
+import { code, course, gradebook, onCanvas, second, secondTask, stubCourse, zip } from "./class-course.ts";
 
-stubGraderHash();
+stubCourse();
 
 const read = (exercise: string, file: string) => readFileSync(join(root, "solutions", exercise, "src", file), "utf8");
 const workWith = (coordinator: string, participant: string) =>

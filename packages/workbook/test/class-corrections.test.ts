@@ -7,10 +7,10 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { hasGit, writeFiles } from "@workbook/test-kit";
 import { expect, test } from "vitest";
-import { code, course, first, gradebook, onCanvas, secondTask, stubGraderHash, type, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, secondTask, stubCourse, type, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** Ann is on time, Bo is two days late, and Cy is missing. */
 async function gradedCourse() {

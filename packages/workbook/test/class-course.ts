@@ -12,19 +12,31 @@ import { createTempFolder } from "@workbook/test-kit";
 import { beforeAll, expect, onTestFinished, vi } from "vitest";
 import { ZipFile } from "yazl";
 import * as graderHashes from "../../classroom/src/grade/grader-hash.ts";
+import * as materials from "../../classroom/src/report/materials.ts";
 import { contentsOf } from "../../intake/src/files.ts";
 import { inThisProcess } from "./command.ts";
 
 const grader = { maxPoints: 100 };
 
 /**
- * Stubs the grader's hash for a test file, because computing it would take most of each command's time. With `vi.mock`,
- * the file would have to load all commands again.
+ * Spares a test file's commands from reading the course again and again: the grader's hash is a constant, and all
+ * reports share the first one's lessons and known bugs. With `vi.mock`, the file would have to load all commands again.
  */
-export function stubGraderHash(): void {
+export function stubCourse(): void {
   beforeAll(() => {
-    const stub = vi.spyOn(graderHashes, "graderHash").mockReturnValue("grader");
-    return () => stub.mockRestore();
+    const { getMaterials } = materials;
+    let firstReport: Parameters<typeof getMaterials>[0] | undefined;
+    const stubs = [
+      vi.spyOn(graderHashes, "graderHash").mockReturnValue("grader"),
+      vi.spyOn(materials, "getMaterials").mockImplementation((report, task) => {
+        firstReport ??= report;
+        return getMaterials(firstReport, task);
+      }),
+    ];
+
+    return () => {
+      for (const stub of stubs) stub.mockRestore();
+    };
   });
 }
 

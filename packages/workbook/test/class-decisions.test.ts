@@ -7,11 +7,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hasGit, writeFiles } from "@workbook/test-kit";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { code, course, day, gradebook, onCanvas, stubGraderHash, type, worksheet, zip } from "./class-course.ts";
+import { code, course, day, gradebook, onCanvas, stubCourse, type, worksheet, zip } from "./class-course.ts";
 import { commit, git } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** Ann has 10 points, Bo has 16 because he is two days late, and Cy is missing. */
 async function gradedCourse(cells = ["", "", ""]) {

@@ -4,10 +4,10 @@
  * @module-tag thorough
  */
 import { expect, test } from "vitest";
-import { code, course, first, moodleDay, onMoodle, stubGraderHash, worksheet, zip } from "./class-course.ts";
+import { code, course, first, moodleDay, onMoodle, stubCourse, worksheet, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** The days of a student's due date and submission, each 0 for none. */
 type Days = readonly [due: number, on: number];

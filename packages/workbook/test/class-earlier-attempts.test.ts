@@ -7,7 +7,9 @@ import { join } from "node:path";
 import { writeFiles } from "@workbook/test-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import * as graderHashes from "../../classroom/src/grade/grader-hash.ts";
-import { changeGrader, code, course, gradebook, onCanvas, type, zip } from "./class-course.ts";
+import { changeGrader, code, course, gradebook, onCanvas, stubCourse, type, zip } from "./class-course.ts";
+
+stubCourse();
 
 /** Ann and Bo have 20 points, and then Ann gets emailed work, late and for 7 points. */
 async function classWithEmail() {

@@ -9,10 +9,10 @@ import { expect, it } from "vitest";
 import { contentsOf } from "../../intake/src/files.ts";
 import { encoded } from "../../intake/src/read/text.ts";
 import { packed } from "../../intake/test/packed.ts";
-import { code, course, first, stubGraderHash, type } from "./class-course.ts";
+import { code, course, first, stubCourse, type } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 const listOf = (encoding: string, ...names: string[]) =>
   encoded({ encoding, text: `学号,姓名\n${names.map((name, index) => `s${index + 1},${name}\n`).join("")}` });

@@ -1,8 +1,8 @@
 /** The tables that `class` writes for Blackboard, Brightspace, Moodle's gradebook and Excel. */
 import { expect, it } from "vitest";
-import { code, course, first, stubGraderHash, zip } from "./class-course.ts";
+import { code, course, first, stubCourse, zip } from "./class-course.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** Ann has 10 points. */
 async function gradedCourse() {

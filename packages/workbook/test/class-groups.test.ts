@@ -7,10 +7,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
-import { code, course, first, gradebook, onCanvas, stubGraderHash, type, worksheet, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, stubCourse, type, worksheet, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 const right = await zip(code(100));
 const half = await zip(code(50));

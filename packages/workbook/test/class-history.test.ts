@@ -18,14 +18,14 @@ import {
   onCanvas,
   onMoodle,
   secondTask,
-  stubGraderHash,
+  stubCourse,
   type,
   worksheet,
   zip,
 } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 async function annsUpload(points: number, packed: number): Promise<Buffer> {
   return zip({ [onCanvas(0, "work.zip", 100 * packed, packed > 10)]: await zip(code(points), packed) });

@@ -14,11 +14,11 @@ import { cacheFolder, createScratchFolder } from "@workbook/grading/run";
 import { createTempFolder, folderWith, writeFiles } from "@workbook/test-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { contentsOf } from "../../intake/src/files.ts";
-import { code, course, day, first, gradebook, onCanvas, stubGraderHash, type, zip } from "./class-course.ts";
+import { code, course, day, first, gradebook, onCanvas, stubCourse, type, zip } from "./class-course.ts";
 import { commit, copyTo, git } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 const handIn = async (points: number, file: number) =>
   zip({

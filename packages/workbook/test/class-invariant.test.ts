@@ -17,9 +17,12 @@ import {
   onCanvas,
   onMoodle,
   type Row,
+  stubCourse,
   worksheet,
   zip,
 } from "./class-course.ts";
+
+stubCourse();
 
 /** What the platform has of a student at one download. */
 interface State extends Row {

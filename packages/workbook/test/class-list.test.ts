@@ -17,10 +17,13 @@ import {
   onMoodle,
   second,
   secondTask,
+  stubCourse,
   worksheet,
   zip,
 } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
+
+stubCourse();
 
 const onTime = { [onCanvas(0, "work.zip")]: await zip(code(100)) };
 const grades = { "Grades.csv": gradebook(["", ""]) };

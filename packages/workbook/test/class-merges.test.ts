@@ -10,11 +10,11 @@ import { hasGit, writeFiles } from "@workbook/test-kit";
 import { describe, expect, test } from "vitest";
 import { findClusters } from "../../classroom/src/report/clusters.ts";
 import { contentsOf } from "../../intake/src/files.ts";
-import { code, course, first, gradebook, onCanvas, secondTask, stubGraderHash, type, zip } from "./class-course.ts";
+import { code, course, first, gradebook, onCanvas, secondTask, stubCourse, type, zip } from "./class-course.ts";
 import { commit, pull, share } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 /** Ann has 10 points, and Bo has 16 because he is two days late. */
 async function gradedCourse() {

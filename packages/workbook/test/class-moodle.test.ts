@@ -7,7 +7,20 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
-import { code, course, first, moodleDay, onMoodle, second, secondTask, worksheet, zip } from "./class-course.ts";
+import {
+  code,
+  course,
+  first,
+  moodleDay,
+  onMoodle,
+  second,
+  secondTask,
+  stubCourse,
+  worksheet,
+  zip,
+} from "./class-course.ts";
+
+stubCourse();
 
 const has = (text: string) => expect.stringContaining(text);
 const sheet = "Grades-DS-Warm-up--51.csv";

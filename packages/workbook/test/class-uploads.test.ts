@@ -17,7 +17,7 @@ import {
   onMoodle,
   second,
   secondTask,
-  stubGraderHash,
+  stubCourse,
   type,
   worksheet,
   zip,
@@ -25,7 +25,7 @@ import {
 import { commit, git, pull, share } from "./class-model/clones.ts";
 import { inThisProcess } from "./command.ts";
 
-stubGraderHash();
+stubCourse();
 
 const right = await zip(code(100));
 const handIn = (nameOf: typeof onMoodle, work = right) =>

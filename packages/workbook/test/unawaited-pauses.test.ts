@@ -6,7 +6,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@workbook/course/internal/installation";
-import { folderWith } from "@workbook/test-kit";
+import { folderWith, sampleForGate } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { inThisProcess } from "./command.ts";
 
@@ -38,13 +38,16 @@ it("a search in which sleeps pile up stops early, and the goal that they starve 
   expect(Number(states.replaceAll(",", ""))).toBeLessThan(20_000);
 });
 
-it.each(["onTimer(timer: string): void {", "else this.inquire();", "onInquiry(from: NodeId): void {"])(
-  "a watchdog that piles up after `%s` is named, and nothing says that all is well",
-  async (line) => {
-    const edit: [string, string] = [line, `${line} void this.ctx.sleep(5000).then(() => console.warn("slow"));`];
-    const report = await grade("02-coordinator-recovery", "constant-vote", "participant.ts", edit);
+const places = ["onTimer(timer: string): void {", "else this.inquire();", "onInquiry(from: NodeId): void {"];
+for (const [cases, options] of sampleForGate(places, (line) => line.startsWith("onInquiry")))
+  it.each(cases)(
+    "a watchdog that piles up after `%s` is named, and nothing says that all is well",
+    options,
+    async (line) => {
+      const edit: [string, string] = [line, `${line} void this.ctx.sleep(5000).then(() => console.warn("slow"));`];
+      const report = await grade("02-coordinator-recovery", "constant-vote", "participant.ts", edit);
 
-    expect(report).toMatch(/5 of 5 points.*starts a ctx.sleep \(participant.ts:\d+\) before its earlier ones/);
-    expect(report).not.toContain("need to change");
-  },
-);
+      expect(report).toMatch(/5 of 5 points.*starts a ctx.sleep \(participant.ts:\d+\) before its earlier ones/);
+      expect(report).not.toContain("need to change");
+    },
+  );

@@ -172,6 +172,11 @@ it("is skipped", () => {});`);
     const facts: CheckResult[] = [];
     await smokeTest({ root, version: "1", executor: "in-process" }, [warmUp], (_, found) => facts.push(...found));
     expect(facts.map(({ ok }) => ok)).toEqual(Array(5).fill(true));
+  });
+
+  // In the gate: the smoke run above, which finds the files of requirements in the same way.
+  it("of the grader's full self-test leaves out a learner's tests", { tags: "release" }, async () => {
+    writeFileSync(join(root, "exercises", warmUp, "test", "mine.test.ts"), "not ( TypeScript");
     const all = await testAllButVariants({ root, version: "1", executor: "in-process" }, warmUp);
     expect(all.filter(({ ok }) => !ok)).toEqual([]);
   });

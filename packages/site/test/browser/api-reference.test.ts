@@ -1,5 +1,6 @@
 /** The API reference of the built site: its entry page, and what it shows and leaves out. */
 import { exerciseIds } from "@workbook/grading";
+import { sampleForGate } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
@@ -13,24 +14,30 @@ let site: ServedSite;
 visitSite((visit) => ({ browser, site } = visit));
 
 describe("the API reference", () => {
-  it.each([
+  const sections = [
     ["writing-nodes", "ctx.send", "harness/context.html#send"],
     ["checking-your-own-protocol", "explore", "checker/explore.html#explore"],
     ["writing-an-exercise", "always", "harness/property.html#always"],
-  ])("leads from the section %s to %s, with its parameters and an example", async (section, name, url) => {
-    const { page, complaints } = await watchedPage(browser);
-    await page.goto(site.at("/api/"), { waitUntil: "networkidle" });
-    await page.locator(`#${section} ~ table`).first().getByRole("link", { name, exact: true }).click();
-    await page.waitForURL(site.at(`/api/${url}`));
-    const heading = page.locator(`#${url.split("#")[1]}`);
-    await heading.waitFor();
-    expect(await heading.textContent()).toContain(`${name.replace("ctx.", "")}()`);
-    const below = await heading.locator("~ :is(h4, h5, h6)").allTextContents();
-    expect(below.slice(0, 6).join()).toMatch(/Parameters.*Example/);
-    expect(await findA11yViolations(page)).toEqual([]);
-    expect(complaints).toEqual([]);
-    await page.close();
-  });
+  ];
+  for (const [cases, options] of sampleForGate(sections, ([section]) => section === "writing-nodes"))
+    it.each(cases)(
+      "leads from the section %s to %s, with its parameters and an example",
+      options,
+      async (section, name, url) => {
+        const { page, complaints } = await watchedPage(browser);
+        await page.goto(site.at("/api/"), { waitUntil: "networkidle" });
+        await page.locator(`#${section} ~ table`).first().getByRole("link", { name, exact: true }).click();
+        await page.waitForURL(site.at(`/api/${url}`));
+        const heading = page.locator(`#${url.split("#")[1]}`);
+        await heading.waitFor();
+        expect(await heading.textContent()).toContain(`${name.replace("ctx.", "")}()`);
+        const below = await heading.locator("~ :is(h4, h5, h6)").allTextContents();
+        expect(below.slice(0, 6).join()).toMatch(/Parameters.*Example/);
+        expect(await findA11yViolations(page)).toEqual([]);
+        expect(complaints).toEqual([]);
+        await page.close();
+      },
+    );
 
   it.each([
     ["light", 390],

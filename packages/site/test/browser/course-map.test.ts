@@ -1,5 +1,6 @@
 /** The course page's map, and the reader's progress on it, in the sidebar and on the first page. */
 import { readTracks } from "@workbook/grading/course";
+import { sampleForGate } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
@@ -41,7 +42,8 @@ describe("the course page", () => {
 });
 
 describe("a reader's progress", () => {
-  it("shows in the sidebar as soon as a grade ends, and then on the map", async () => {
+  // In the gate: the next test, and the sidebar in `workbench-steps.test.ts`.
+  it("shows in the sidebar as soon as a grade ends, and then on the map", { tags: "release" }, async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", "      this.shipped.add(id);");
     await page.keyboard.press("Control+Enter");
@@ -118,21 +120,27 @@ it("after the warm-up, offers the tracks that start there, and then continues wi
   await page.close();
 });
 
-it.each([
+const walks = [
   { entrance: "the map", group: ".course-map section", track: "Backend", path: ["17", "20", "14"] },
   { entrance: "the map", group: ".course-map section", track: "Interview", path: ["01", "02", "04", "17", "14"] },
   { entrance: "the sidebar", group: ".VPSidebar section", track: "Microservices", path: ["14", "15", "17", "18"] },
-])("leads a reader without grades from $entrance along $track, and back", async ({ group, track, path }) => {
-  const { page, complaints } = await watchedPage(browser);
-  await page.addInitScript(() => localStorage.setItem("workbook:/:whole-lessons", "true"));
-  await page.goto(site.at("/course.html"));
-  await waitForScripts(page);
-  const links = page.locator(group, { has: page.getByRole("heading", { name: track }) });
-  await links.locator(`a[href^="/exercises/${path[0]}"]`).click();
+];
+for (const [cases, options] of sampleForGate(walks, ({ track }) => track !== "Interview"))
+  it.each(cases)(
+    "leads a reader without grades from $entrance along $track, and back",
+    options,
+    async ({ group, track, path }) => {
+      const { page, complaints } = await watchedPage(browser);
+      await page.addInitScript(() => localStorage.setItem("workbook:/:whole-lessons", "true"));
+      await page.goto(site.at("/course.html"));
+      await waitForScripts(page);
+      const links = page.locator(group, { has: page.getByRole("heading", { name: track }) });
+      await links.locator(`a[href^="/exercises/${path[0]}"]`).click();
 
-  for (const number of path.slice(1)) await page.locator(`.pager-link.next[href^="/exercises/${number}"]`).click();
-  await page.reload();
-  await page.locator(`.pager-link.prev[href^="/exercises/${path.at(-2)}"]`).waitFor();
-  expect(complaints).toEqual([]);
-  await page.close();
-});
+      for (const number of path.slice(1)) await page.locator(`.pager-link.next[href^="/exercises/${number}"]`).click();
+      await page.reload();
+      await page.locator(`.pager-link.prev[href^="/exercises/${path.at(-2)}"]`).waitFor();
+      expect(complaints).toEqual([]);
+      await page.close();
+    },
+  );

@@ -8,6 +8,7 @@ import { toSvg } from "@workbook/diagram";
 import type { NarratedRun } from "@workbook/diagram/board";
 import { randomRun } from "@workbook/diagram/internal/test/support/random-runs";
 import * as unusualRuns from "@workbook/diagram/internal/test/support/runs";
+import { sampleForGate } from "@workbook/test-kit";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -54,14 +55,15 @@ function inspect(name: string, svg: string, boardWidths = widths): Promise<strin
 }
 
 describe("all text is clear and complete", () => {
-  it.each(lessons)("in the pictures of %s, and on their boards", async (id) => {
-    const folder = join(exercises, id, "pictures");
-    const files = readdirSync(folder).filter((file) => file.endsWith(".svg"));
-    expect(files).not.toEqual([]);
-    const defects: string[] = [];
-    for (const file of files) defects.push(...(await inspect(file, readFileSync(join(folder, file), "utf8"))));
-    expect(defects).toEqual([]);
-  });
+  for (const [cases, options] of sampleForGate(lessons, (id) => ["01", "05", "16"].includes(id.slice(0, 2))))
+    it.each(cases)("in the pictures of %s, and on their boards", options, async (id) => {
+      const folder = join(exercises, id, "pictures");
+      const files = readdirSync(folder).filter((file) => file.endsWith(".svg"));
+      expect(files).not.toEqual([]);
+      const defects: string[] = [];
+      for (const file of files) defects.push(...(await inspect(file, readFileSync(join(folder, file), "utf8"))));
+      expect(defects).toEqual([]);
+    });
 
   it("in runs with unusual events", async () => {
     const defects: string[] = [];

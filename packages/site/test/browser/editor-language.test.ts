@@ -1,4 +1,6 @@
 /** The editor's type errors, descriptions and completion, as a learner meets them in lesson 01. */
+
+import { sampleForGate } from "@workbook/test-kit";
 import type { Locator, Page, Route } from "playwright-core";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
@@ -86,7 +88,10 @@ it("reports a type error, describes a name, completes, and imports", async () =>
   await page.close();
 });
 
-it("grades despite a type error, reports a syntax error once, and lets the keyboard leave", async () => {
+// In the gate: `language.test.ts`, and the first and last test here.
+it("grades despite a type error, reports a syntax error once, and lets the keyboard leave", {
+  tags: "release",
+}, async () => {
   const { page, bench } = await openLesson01({ width: 390, colorScheme: "dark" });
   const problems = bench.locator(".cm-problems");
   await replaceLine(bench, 'todo("1b', misspelledVote);
@@ -126,19 +131,21 @@ it("completes what was typed while the language service was loading", async () =
   await page.close();
 });
 
-it.each([1280, 390])("keeps the cursor's line in view when a type error appears, at %i px", async (width) => {
-  const { page, bench } = await openLesson01({ width, height: 600 });
-  await showCode(page);
-  await bench.locator(".cm-content").press("Control+End");
-  await page.keyboard.insertText('\nexport const count: number = "one";');
-  await shown(bench.locator(".cm-problems").getByText("not assignable"));
-  const measureBottom = (selector: string) =>
-    bench.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
-  const measureOverlap = async () => (await measureBottom(".cm-activeLine")) - (await measureBottom(".cm-scroller"));
-  await expect.poll(measureOverlap).toBeLessThanOrEqual(1);
-  await keep(page, `editor-last-line-${width}`);
-  await page.close();
-});
+const widths = [1280, 390];
+for (const [cases, options] of sampleForGate(widths, (width) => width === 1280))
+  it.each(cases)("keeps the cursor's line in view when a type error appears, at %i px", options, async (width) => {
+    const { page, bench } = await openLesson01({ width, height: 600 });
+    await showCode(page);
+    await bench.locator(".cm-content").press("Control+End");
+    await page.keyboard.insertText('\nexport const count: number = "one";');
+    await shown(bench.locator(".cm-problems").getByText("not assignable"));
+    const measureBottom = (selector: string) =>
+      bench.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+    const measureOverlap = async () => (await measureBottom(".cm-activeLine")) - (await measureBottom(".cm-scroller"));
+    await expect.poll(measureOverlap).toBeLessThanOrEqual(1);
+    await keep(page, `editor-last-line-${width}`);
+    await page.close();
+  });
 
 it("edits and grades as usual when the language service can't be loaded", async () => {
   const { page, bench, loaded } = await openLesson01({});

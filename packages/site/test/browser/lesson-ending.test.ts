@@ -1,5 +1,6 @@
 /** A lesson folds its recipes, and ends with questions, more practice and, at the end of a track, the other tracks. */
 import { readTracks } from "@workbook/grading/course";
+import { sampleForGate } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
@@ -31,70 +32,82 @@ it("a step's old URL shows its goal, and its recipe only on request", async () =
   await page.close();
 });
 
-it.each([
+const questionViews = [
   { view: ".split", width: 1280, anchor: "step-7-the-servers-crash-too" },
   { view: "main", width: 390, anchor: "what-if" },
-])("in $view, a broken change shows its run, and a working one says what holds", async ({ view, width, anchor }) => {
-  const { page, complaints } = await watchedPage(visit.browser, { width });
-  await page.goto(visit.site.at(`${lesson}#${anchor}`));
-  if (view === ".split") {
-    await page.getByRole("link", { name: "Summary", exact: true }).click();
-    await page.locator(".further").getByText("What if?").click();
-  }
+];
+for (const [cases, options] of sampleForGate(questionViews, ({ view }) => view === ".split"))
+  it.each(cases)(
+    "in $view, a broken change shows its run, and a working one says what holds",
+    options,
+    async ({ view, width, anchor }) => {
+      const { page, complaints } = await watchedPage(visit.browser, { width });
+      await page.goto(visit.site.at(`${lesson}#${anchor}`));
+      if (view === ".split") {
+        await page.getByRole("link", { name: "Summary", exact: true }).click();
+        await page.locator(".further").getByText("What if?").click();
+      }
 
-  const broken = page.locator(`${view} .what-if`, { hasText: "sends the same list again" });
-  await broken.locator("summary").first().click();
-  expect(await broken.getByText("The answer is").isVisible()).toBe(false);
-  await broken.getByRole("button", { name: "It works" }).click();
-  await broken.locator(".drawing > svg").waitFor();
-  expect(await page.locator(":focus").textContent()).toBe("Not quite");
-  expect(await broken.locator("ol .right").textContent()).toContain("erases another worker");
-  await keep(page, `what-if-${width}`);
+      const broken = page.locator(`${view} .what-if`, { hasText: "sends the same list again" });
+      await broken.locator("summary").first().click();
+      expect(await broken.getByText("The answer is").isVisible()).toBe(false);
+      await broken.getByRole("button", { name: "It works" }).click();
+      await broken.locator(".drawing > svg").waitFor();
+      expect(await page.locator(":focus").textContent()).toBe("Not quite");
+      expect(await broken.locator("ol .right").textContent()).toContain("erases another worker");
+      await keep(page, `what-if-${width}`);
 
-  const safe = page.locator(`${view} .what-if`, { hasText: "replies to every read" });
-  await safe.locator("summary").first().click();
-  await safe.getByRole("button", { name: "It works" }).press("Enter");
-  expect(await page.locator(":focus").textContent()).toBe("That's right");
-  expect(await safe.getByText("Still holds:").isVisible()).toBe(true);
-  await keep(page, `what-if-safe-${width}`);
+      const safe = page.locator(`${view} .what-if`, { hasText: "replies to every read" });
+      await safe.locator("summary").first().click();
+      await safe.getByRole("button", { name: "It works" }).press("Enter");
+      expect(await page.locator(":focus").textContent()).toBe("That's right");
+      expect(await safe.getByText("Still holds:").isVisible()).toBe(true);
+      await keep(page, `what-if-safe-${width}`);
 
-  expect([...complaints, ...(await findA11yViolations(page))]).toEqual([]);
+      expect([...complaints, ...(await findA11yViolations(page))]).toEqual([]);
 
-  // The question stays open.
-  await page.reload();
-  await broken.getByText("Not quite").waitFor();
-  expect(await broken.locator("ol .wrong").textContent()).toContain("It works");
-  expect(await page.locator(`${view} .what-if.answered`).count()).toBe(2);
-  await page.close();
-});
+      // The question stays open.
+      await page.reload();
+      await broken.getByText("Not quite").waitFor();
+      expect(await broken.locator("ol .wrong").textContent()).toContain("It works");
+      expect(await page.locator(`${view} .what-if.answered`).count()).toBe(2);
+      await page.close();
+    },
+  );
 
-it.each([
+const historyViews = [
   { view: ".split", width: 1280, anchor: "step-7-two-empty-scans-double-book-a-room" },
   { view: "main", width: 360, anchor: "what-if" },
-])("in $view, a history fits, and its graph appears only with the answer", async ({ view, width, anchor }) => {
-  const { page, complaints } = await watchedPage(visit.browser, { width, height: 720 });
-  await page.goto(visit.site.at(`/exercises/16-isolation-levels/#${anchor}`));
-  if (view === ".split") await openPart(page, "Judge a history");
+];
+for (const [cases, options] of sampleForGate(historyViews, ({ view }) => view === "main"))
+  it.each(cases)(
+    "in $view, a history fits, and its graph appears only with the answer",
+    options,
+    async ({ view, width, anchor }) => {
+      const { page, complaints } = await watchedPage(visit.browser, { width, height: 720 });
+      await page.goto(visit.site.at(`/exercises/16-isolation-levels/#${anchor}`));
+      if (view === ".split") await openPart(page, "Judge a history");
 
-  const question = page.locator(`${view} .what-if`, { hasText: "T2 changes what T1 has read" });
-  await question.locator("summary").first().click();
-  await question.getByRole("img", { name: "T1 reads x: 0. T2 writes x = 2." }).waitFor();
-  const graph = question.getByRole("img", { name: "No cycle: serializable as T1, T2" });
-  expect(await graph.isVisible()).toBe(false);
+      const question = page.locator(`${view} .what-if`, { hasText: "T2 changes what T1 has read" });
+      await question.locator("summary").first().click();
+      await question.getByRole("img", { name: "T1 reads x: 0. T2 writes x = 2." }).waitFor();
+      const graph = question.getByRole("img", { name: "No cycle: serializable as T1, T2" });
+      expect(await graph.isVisible()).toBe(false);
 
-  await question.getByRole("button", { name: "Yes, as T2, T1" }).click();
-  await graph.waitFor();
-  expect(await page.locator(":focus").textContent()).toBe("Not quite");
-  expect(await question.locator("ol .right").textContent()).toContain("Yes, as T1, T2");
-  await keep(page, `history-${width}`);
+      await question.getByRole("button", { name: "Yes, as T2, T1" }).click();
+      await graph.waitFor();
+      expect(await page.locator(":focus").textContent()).toBe("Not quite");
+      expect(await question.locator("ol .right").textContent()).toContain("Yes, as T1, T2");
+      await keep(page, `history-${width}`);
 
-  const overflows = await question
-    .locator(".picture")
-    .evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));
-  expect(overflows).toEqual([0, 0]);
-  expect([...complaints, ...(await findA11yViolations(page))]).toEqual([]);
-  await page.close();
-});
+      const overflows = await question
+        .locator(".picture")
+        .evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));
+      expect(overflows).toEqual([0, 0]);
+      expect([...complaints, ...(await findA11yViolations(page))]).toEqual([]);
+      await page.close();
+    },
+  );
 
 it("an answer that an earlier version stored is still shown", async () => {
   const { page } = await watchedPage(visit.browser, { width: 390 });
@@ -107,7 +120,10 @@ it("an answer that an earlier version stored is still shown", async () => {
   await page.close();
 });
 
-it("the last exercise of a track names the track, and offers the last chapter, the other tracks and a hunt", async () => {
+// In the gate: `recipes-and-endings.test.ts` of the workbook package, and `lesson-path.test.ts`.
+it("the last exercise of a track names the track, and offers the last chapter, the other tracks and a hunt", {
+  tags: "release",
+}, async () => {
   const { page, bench, complaints } = await openLesson(visit.browser, visit.site, { width: 1280, height: 720 });
   await replaceLine(bench, "todo(", "this.shipped.add(id);");
   await page.keyboard.press("Control+Enter");

@@ -1,9 +1,9 @@
 /**
- * Opens every lesson once, on a laptop's screen. Its split view has all that its single page has, and the opening and
+ * Opens each lesson once, on a laptop's screen. Its split view has all that its single page has, and the opening and
  * each step show their heading, their figure and the primary button without scrolling.
  */
-import { exerciseIds } from "@workbook/grading";
-import { withTimeout } from "@workbook/test-kit";
+import { exerciseIds, findExercises } from "@workbook/grading";
+import { sampleForGate, withTimeout } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
@@ -16,7 +16,19 @@ visitSite((begun) => {
   visit = begun;
 });
 
-it("at 1280×720, Next reaches every block of every lesson, and 95% of the figures open wholly in view", async () => {
+const selections = [
+  { name: "three lessons", ids: findExercises(root, ["00", "01", "16"]), openingFigures: 1, stepFigures: 10 },
+  { name: "every lesson", ids: exerciseIds(root), openingFigures: 20, stepFigures: 130 },
+];
+for (const [cases, options] of sampleForGate(selections, ({ ids }) => ids.length === 3))
+  it.each(cases)(
+    "at 1280×720, Next reaches every block of $name, and 95% of the figures open wholly in view",
+    options,
+    checkLessons,
+  );
+
+/** The figures are counts that the lessons must exceed, so that a share isn't that of an empty list. */
+async function checkLessons({ ids, openingFigures, stepFigures }: (typeof selections)[number]): Promise<void> {
   const { page, complaints } = await watchedPage(visit.browser, { width: 1280, height: 720 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   // Nothing is graded here, so the checker's downloads stay pending.
@@ -24,7 +36,7 @@ it("at 1280×720, Next reaches every block of every lesson, and 95% of the figur
 
   const openings = [];
   const steps = [];
-  for (const id of exerciseIds(root)) {
+  for (const id of ids) {
     await page.goto(visit.site.at(`/exercises/${id}/`));
     await page.locator("#lesson-pane .opening-part").waitFor();
     openings.push(await measureScreen(page, `${id}, opening`));
@@ -44,8 +56,8 @@ it("at 1280×720, Next reaches every block of every lesson, and 95% of the figur
     some.flatMap(({ name, figures }) => figures.map((figure) => ({ name, ...figure })));
   expect(complaints).toEqual([]);
   expect(screens.filter(({ showsHeading, showsButton }) => !showsHeading || !showsButton)).toEqual([]);
-  expect(listFigures(openings).length).toBeGreaterThan(20);
-  expect(listFigures(steps).length).toBeGreaterThan(130);
+  expect(listFigures(openings).length).toBeGreaterThan(openingFigures);
+  expect(listFigures(steps).length).toBeGreaterThan(stepFigures);
 
   for (const [kind, some] of Object.entries({ steps, "steps and openings": screens })) {
     const figures = listFigures(some);
@@ -70,7 +82,7 @@ it("at 1280×720, Next reaches every block of every lesson, and 95% of the figur
       "too wide",
     )
     .toEqual([]);
-});
+}
 
 /** Measures the part that has just opened, once its figures are drawn. */
 async function measureScreen(page: Page, name: string) {

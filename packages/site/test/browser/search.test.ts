@@ -1,5 +1,6 @@
 /** The site's search: a concept finds its lesson, a name its API page, and a question its answer. */
 import { readFileSync } from "node:fs";
+import { sampleForGate } from "@workbook/test-kit";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
 import { toSitePath } from "../../src/urls.ts";
@@ -198,27 +199,29 @@ describe("the search", () => {
     },
   );
 
-  it.each(["Enter", "a click"])("opens a result's fold on %s, also on the open page and once more", async (action) => {
-    const { page: reader, complaints } = await watchedPage(visit.browser);
-    await reader.goto(visit.site.at("/course.html"), { waitUntil: "networkidle" });
+  const actions = ["Enter", "a click"];
+  for (const [cases, options] of sampleForGate(actions, (action) => action === "Enter"))
+    it.each(cases)("opens a result's fold on %s, also on the open page and once more", options, async (action) => {
+      const { page: reader, complaints } = await watchedPage(visit.browser);
+      await reader.goto(visit.site.at("/course.html"), { waitUntil: "networkidle" });
 
-    for (const [query, anchor] of [
-      ["why does almost no system use 3PC", "rarely-used"],
-      ["design a ticket shop", "ticket-shop"],
-      ["design a ticket shop", "ticket-shop"],
-    ] as const) {
-      await reader.getByRole("button", { name: "Search" }).click();
-      await reader.locator("#localsearch-input").fill(query);
-      const result = reader.locator(`.result.selected[href="/interview.html#${anchor}"]`);
-      await result.waitFor();
-      await (action === "Enter" ? reader.keyboard.press("Enter") : result.click());
+      for (const [query, anchor] of [
+        ["why does almost no system use 3PC", "rarely-used"],
+        ["design a ticket shop", "ticket-shop"],
+        ["design a ticket shop", "ticket-shop"],
+      ] as const) {
+        await reader.getByRole("button", { name: "Search" }).click();
+        await reader.locator("#localsearch-input").fill(query);
+        const result = reader.locator(`.result.selected[href="/interview.html#${anchor}"]`);
+        await result.waitFor();
+        await (action === "Enter" ? reader.keyboard.press("Enter") : result.click());
 
-      // Only an open fold matches, and the click closes it.
-      await reader.locator(`details[open] > summary:has(#${anchor})`).click();
-    }
-    expect(complaints).toEqual([]);
-    await reader.close();
-  });
+        // Only an open fold matches, and the click closes it.
+        await reader.locator(`details[open] > summary:has(#${anchor})`).click();
+      }
+      expect(complaints).toEqual([]);
+      await reader.close();
+    });
 
   it("doesn't find the internals of packages", async () => {
     expect(await search("steppingExecutor")).toEqual([]);

@@ -56,7 +56,10 @@ async function grade(id: string, step: number, files: Files, beforeGrade = async
   return { page, bench, complaints };
 }
 
-it("an earlier step that fails is the only one that the page speaks of, also after a reload", async () => {
+// In the gate: `grade-state.test.ts`, and the next test.
+it("an earlier step that fails is the only one that the page speaks of, also after a reload", {
+  tags: "release",
+}, async () => {
   // With this bug, step 3 passes and step 2 doesn't.
   const { page, bench, complaints } = await grade(twoPhase, 3, readMutant(twoPhase, "counts-votes-not-voters"));
   const readVerdict = async () => ({
@@ -148,7 +151,8 @@ it("marked events have the same numbers in the run, on the tabs and in the edito
   await page.close();
 });
 
-it("a long run is folded to fit, and the keyboard reaches each of its events", async () => {
+// In the gate: `stepper.test.ts`, and the diagram package's tests of folding.
+it("a long run is folded to fit, and the keyboard reaches each of its events", { tags: "release" }, async () => {
   const { page, bench } = await grade(warmUp, 1, readMutant(warmUp, "a-bit-for-each-order"));
   const run = findRun(bench);
   await run.locator(".row.marked").first().waitFor(longWait);
@@ -169,7 +173,8 @@ it("a long run is folded to fit, and the keyboard reaches each of its events", a
   await page.close();
 });
 
-it("a todo's result names its step, file and line, and the editor shows it", async () => {
+// In the gate: `todos.test.ts`, and the leftover todo in `local-site.test.ts`.
+it("a todo's result names its step, file and line, and the editor shows it", { tags: "release" }, async () => {
   const { "coordinator.ts": coordinator = "" } = readReference(twoPhase);
   const { page, bench } = await grade(twoPhase, 1, { "coordinator.ts": coordinator });
   expect(await bench.locator(".failure h2").textContent()).toMatch(

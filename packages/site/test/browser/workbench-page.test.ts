@@ -49,7 +49,10 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("shows a failing run with its line of code, even in a narrow window in dark mode", async () => {
+  // In the gate: the marked events in `workbench-failure.test.ts`, also on a phone.
+  it("shows a failing run with its line of code, even in a narrow window in dark mode", {
+    tags: "release",
+  }, async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390, colorScheme: "dark" });
     await replaceLine(bench, "todo(", "");
     await bench.getByRole("button", { name: "Grade" }).click();

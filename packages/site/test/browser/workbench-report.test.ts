@@ -3,7 +3,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { readSources } from "@workbook/grading/course";
-import { createTempFolder } from "@workbook/test-kit";
+import { createTempFolder, sampleForGate } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -49,7 +49,7 @@ function shopWithKeptResolve(): Files {
   return { ...others, "shop.ts": shop.replace(/\}\s*$/, `${waits} }`) };
 }
 
-it.each([
+const submissions: [name: string, id: string, files: Files][] = [
   ["the warm-up, solved", warmUp, right[warmUp]],
   ["the warm-up as it is given", warmUp, readSources(join(root, "exercises", warmUp, "starter"))],
   ["a shop that forgets what it has shipped", warmUp, shopWith("")],
@@ -74,10 +74,23 @@ it.each([
   ["a handler that waits", warmUp, shopWith("void (async () => { await null; this.shipped.add(id); })();")],
   ["a promise that a later step resolves", warmUp, shopWithKeptResolve()],
   ["a change to what all nodes share", warmUp, shopWith("Array.prototype.map = () => [];")],
-])("%s: the report matches that of Node.js except for timings", async (_, id, files) => {
-  const inBrowser = await gradedInBrowser(page, id, files);
-  expect(withoutTimes(inBrowser)).toEqual(withoutTimes(await filesGradedInNode(id, files)));
-});
+];
+
+/** Code that both runners share decides these, and the sandbox's tests cover it. A browser's own part is in the others. */
+const decidedBySharedCode = [
+  "two-phase commit as it is given",
+  "a missing export",
+  "a variable of a module",
+  "lists without end",
+  "an error that is thrown",
+  "a promise that a later step resolves",
+];
+
+for (const [cases, options] of sampleForGate(submissions, ([name]) => !decidedBySharedCode.includes(name)))
+  it.each(cases)("%s: the report matches that of Node.js except for timings", options, async (_, id, files) => {
+    const inBrowser = await gradedInBrowser(page, id, files);
+    expect(withoutTimes(inBrowser)).toEqual(withoutTimes(await filesGradedInNode(id, files)));
+  });
 
 async function filesGradedInNode(id: string, files: Files) {
   const dir = createTempFolder();

@@ -2,6 +2,8 @@
  * A reader goes through a lesson step by step: a pass looks like one, each part has a URL, and the panes can be
  * resized.
  */
+
+import { sampleForGate } from "@workbook/test-kit";
 import type { Browser, Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
@@ -88,7 +90,8 @@ describe("a step that passes", () => {
     await page.close();
   });
 
-  it("replays the lesson's schedule if the code failed without the step's fault", async () => {
+  // In the gate: `step-replay.test.ts`, and the tests before and after this one.
+  it("replays the lesson's schedule if the code failed without the step's fault", { tags: "release" }, async () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", '      throw new Error("not yet");');
     await page.keyboard.press("Control+Enter");
@@ -288,20 +291,22 @@ describe("a grade that passes", () => {
 });
 
 describe("a part of a lesson", () => {
-  it.each([1280, 390])("is where a fresh link lands before the pictures have loaded, at %i px", async (width) => {
-    const { page } = await watchedPage(browser, { width });
-    const url = site.at("/exercises/01-two-phase-commit/#the-rules");
-    const measure = (one: Page) =>
-      one.locator("#the-rules").evaluate((rules) => Math.round(rules.getBoundingClientRect().top + scrollY));
-    const prerendered = await browser.newPage({ javaScriptEnabled: false, viewport: page.viewportSize() });
-    await prerendered.route("**/*.svg", () => {});
-    await prerendered.goto(url, { waitUntil: "domcontentloaded" });
-    await page.goto(url, { waitUntil: "networkidle" });
-    await page.getByRole("button", { name: "Open this protocol" }).first().waitFor();
-    expect((await page.locator("#the-rules").boundingBox())!.y).toBeLessThan(200);
-    await expect.poll(() => measure(prerendered)).toBe(await measure(page));
-    await Promise.all([page.close(), prerendered.close()]);
-  });
+  const widths = [1280, 390];
+  for (const [cases, options] of sampleForGate(widths, (width) => width === 1280))
+    it.each(cases)("is where a fresh link lands before the pictures have loaded, at %i px", options, async (width) => {
+      const { page } = await watchedPage(browser, { width });
+      const url = site.at("/exercises/01-two-phase-commit/#the-rules");
+      const measure = (one: Page) =>
+        one.locator("#the-rules").evaluate((rules) => Math.round(rules.getBoundingClientRect().top + scrollY));
+      const prerendered = await browser.newPage({ javaScriptEnabled: false, viewport: page.viewportSize() });
+      await prerendered.route("**/*.svg", () => {});
+      await prerendered.goto(url, { waitUntil: "domcontentloaded" });
+      await page.goto(url, { waitUntil: "networkidle" });
+      await page.getByRole("button", { name: "Open this protocol" }).first().waitFor();
+      expect((await page.locator("#the-rules").boundingBox())!.y).toBeLessThan(200);
+      await expect.poll(() => measure(prerendered)).toBe(await measure(page));
+      await Promise.all([page.close(), prerendered.close()]);
+    });
 
   it("has no blank space below it on a phone, however long its failing run is", async () => {
     const { page, bench } = await openLesson(browser, site, { width: 390, height: 500 });

@@ -54,8 +54,16 @@ function withSolutions(root: string, exercises: readonly string[] = exerciseIds(
   return exercises.filter((id) => existsSync(join(root, "solutions", id)));
 }
 
-/** Replays each hunt as a reader would. Returns a result for each exercise. */
-export async function checkHunts(root: string, exercises?: readonly string[]): Promise<CheckResult[]> {
+/**
+ * Plays each hunt as a reader would. Returns a result for each exercise.
+ *
+ * @param isPlayed false for a mutant whose run is only replayed, which is enough to tell that it's out of date
+ */
+export async function checkHunts(
+  root: string,
+  exercises?: readonly string[],
+  isPlayed: (mutant: string) => boolean = () => true,
+): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
   for (const exercise of withSolutions(root, exercises)) {
     const isRequired = isStrictExercise(root, exercise);
@@ -64,9 +72,11 @@ export async function checkHunts(root: string, exercises?: readonly string[]): P
     const problems = await mapMutants(root, exercise, async (player, mutant) => {
       const hunt = hunts[mutant.name];
       if (!hunt && !isRequired) return [];
-      const problem = hunt
+      if (!hunt) return [`${mutant.name}: there is no run`];
+
+      const problem = isPlayed(mutant.name)
         ? ((await player.findProblem(hunt)) ?? (await player.checkMeasurement(hunt)))
-        : "there is no run";
+        : await player.findDeparture(hunt);
       return problem === undefined ? [] : [`${mutant.name}: ${problem}`];
     });
     if (problems.length > 0)
@@ -180,12 +190,19 @@ class HuntPlayer {
     this.isMeasured = isPlayable && (exercise.openDesign?.hunts.includes(mutant) ?? true);
   }
 
+  /** Where the mutant no longer behaves as it does in the run, if anywhere. */
+  async findDeparture(hunt: KeptHunt): Promise<string | undefined> {
+    if (!this.isPlayable) return undefined;
+    const { isSame, departure } = await replayRun(this.code.bundle, decodeToken(hunt.run), this.code.hostEnvironment);
+    return isSame ? undefined : departure;
+  }
+
   /** Why a reader couldn't play the run up to its violation, if anything. */
   async findProblem(hunt: KeptHunt): Promise<string | undefined> {
-    if (!this.isPlayable) return undefined;
+    const departure = await this.findDeparture(hunt);
+    if (!this.isPlayable || departure !== undefined) return departure;
+
     const token = decodeToken(hunt.run);
-    const { isSame, departure } = await replayRun(this.code.bundle, token, this.code.hostEnvironment);
-    if (!isSame) return departure;
     const board = boardWith(this.code, token, faultsOf(hunt));
     const { choices } = await Position.asOffered(board, token.choices);
     if (choices.length < token.choices.length) return `the board does not offer choice ${choices.length + 1}`;

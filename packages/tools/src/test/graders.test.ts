@@ -4,15 +4,15 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { exerciseIds, findRoot, readExercise } from "@workbook/grading";
+import { exerciseIds, findRoot, readExercise, readMutants } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
 import { readLesson } from "@workbook/grading/course";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, type TestOptions } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
 import { checkSlipSample, slipsInGate } from "../checkpoints/slips/self-test.ts";
 import { checkTables } from "../lessons/adversary-tables.ts";
 import { checkLessons } from "../lessons/lessons.ts";
-import { listShownMeasurements, toMeasureArgs } from "../lessons/producers/table.ts";
+import { listShownMeasurements, readMeasurement, toMeasureArgs } from "../lessons/producers/table.ts";
 import { runTurbo } from "../tasks/turbo.ts";
 import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
@@ -35,9 +35,11 @@ const checkpointsInGate = ["00-warm-up", "01-two-phase-commit"];
 const measurements = isWholeCourse ? listShownMeasurements(root) : [];
 if (measurements.length > 0)
   describe.concurrent("measurements", () => {
-    it("the programs whose output lessons show run", async (test) => {
-      for (const name of measurements) await runTurbo(root, ...toMeasureArgs(name));
-      expectAllOk(test, []);
+    it("the programs whose output lessons show run", async ({ expect }) => {
+      for (const name of measurements) {
+        await runTurbo(root, ...toMeasureArgs(name));
+        expect(readMeasurement(root, name), name).not.toBe("");
+      }
     });
   });
 
@@ -57,6 +59,24 @@ function memoize<T>(compute: (id: string) => Promise<T>): (id: string) => Promis
   };
 }
 
+/** Checks what a reader sees of some mutants' runs. That takes replays and searches beyond those of their grades. */
+function testMutantRuns(id: string, name: string, options: TestOptions, isChosen: (index: number) => boolean): void {
+  const listChosen = () => readMutants(root, id).flatMap((mutant, index) => (isChosen(index) ? mutant.name : []));
+
+  it(`the header, marks, selection and code of ${name} point to the same events`, options, async () => {
+    const targets = listChosen().map((mutant) => `mutant:${mutant}`);
+    const records = (await prove(root, id)).records.filter(({ target }) => targets.includes(target));
+
+    expect(records).toHaveLength(targets.length);
+    expect(await listDisagreements(root, records)).toEqual([]);
+  });
+
+  it(`labels fit, every hunt replays, and those of ${name} can be won`, options, async (test) => {
+    const mutants = listChosen();
+    expectAllOk(test, await proveRest(root, id, (mutant) => mutants.includes(mutant)));
+  });
+}
+
 for (const id of exercises ?? exerciseIds(root))
   describe.concurrent(`exercises/${id}`, () => {
     const inGate = { concurrent: false };
@@ -66,10 +86,8 @@ for (const id of exercises ?? exerciseIds(root))
       expect(existsSync(join(root, "solutions", id)), `solutions/${id} exists`).toBe(hasSolutions);
       expectAllOk(test, (await prove(root, id)).results);
     });
-    it("each mutant's header, marks, selection and code point to the same events", inGate, async () => {
-      expect(await listDisagreements(root, (await prove(root, id)).records)).toEqual([]);
-    });
-    it("hunts and labels", inGate, async (test) => expectAllOk(test, await proveRest(root, id)));
+    testMutantRuns(id, "every fourth mutant", inGate, (index) => index % 4 === 0);
+    testMutantRuns(id, "the other mutants", inRelease, (index) => index % 4 !== 0);
     it("variants in full", inRelease, async (test) => expectAllOk(test, await proveVariants(root, id)));
 
     if (countCheckpoints(root, id) > 0) {
@@ -84,9 +102,8 @@ for (const id of exercises ?? exerciseIds(root))
 
     if (!isWholeCourse) return;
     // The limits on reports apply to the whole course, below.
-    it("the mutants' reports can be drawn", inGate, async (test) => {
-      await drawReports(id);
-      expectAllOk(test, []);
+    it("the mutants' reports can be drawn", inGate, async () => {
+      expect((await drawReports(id)).screens).not.toEqual([]);
     });
     it("every hint lists the events that it assumes", inGate, () => {
       expect(listUnguardedHints(readLesson(root, id))).toEqual([]);

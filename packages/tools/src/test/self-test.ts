@@ -97,10 +97,18 @@ export async function readCachedRecords(root: string, ids: readonly string[]): P
   );
 }
 
-/** Grades nothing: it reads the runs of `prove`. */
-export async function proveRest(root: string, id: string): Promise<CheckResult[]> {
+/**
+ * Grades nothing: it reads the runs of `prove`.
+ *
+ * @param isPlayed as for {@link checkHunts}
+ */
+export async function proveRest(
+  root: string,
+  id: string,
+  isPlayed?: (mutant: string) => boolean,
+): Promise<CheckResult[]> {
   const records = (await prove(root, id)).records.filter(({ target }) => !target.startsWith("variant:"));
-  return [...(await checkHunts(root, [id])), ...checkLabels(root, id, records)];
+  return [...(await checkHunts(root, [id], isPlayed)), ...checkLabels(root, id, records)];
 }
 
 export function proveVariants(root: string, id: string): Promise<CheckResult[]> {

@@ -5,10 +5,10 @@
  */
 import { hasGit } from "@workbook/test-kit";
 import { test } from "vitest";
-import { stubGraderHash } from "../class-course.ts";
+import { stubCourse } from "../class-course.ts";
 import { checkTerms, platforms } from "./terms.ts";
 
-stubGraderHash();
+stubCourse();
 
 test.for(platforms)("on %s, every command keeps the invariants of a class", async (platform, { skip }) => {
   skip(platform === "git" && !hasGit, "needs Git");

@@ -5,13 +5,13 @@
  * @module-tag release
  */
 import { test } from "vitest";
-import { stubGraderHash } from "../class-course.ts";
+import { stubCourse } from "../class-course.ts";
 import { forms } from "./importers.ts";
 import { checkMerges } from "./merges.ts";
 import { checkTerms, platforms } from "./terms.ts";
 import { checkUploads } from "./uploads.ts";
 
-stubGraderHash();
+stubCourse();
 
 const cases = platforms.flatMap((platform, index) =>
   [1, 2, 3].map((round) => ({ platform, seed: 10 * round + index })),

@@ -5,10 +5,10 @@
  */
 import { hasGit } from "@workbook/test-kit";
 import { test } from "vitest";
-import { stubGraderHash } from "../class-course.ts";
+import { stubCourse } from "../class-course.ts";
 import { checkMerges } from "./merges.ts";
 
-stubGraderHash();
+stubCourse();
 
 test.skipIf(!hasGit).for(["canvas", "moodle"] as const)(
   "on %s, no merge undoes a decision in silence, or brings back a forgotten student (needs Git)",

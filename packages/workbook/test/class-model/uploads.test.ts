@@ -4,11 +4,11 @@
  * @module-tag thorough
  */
 import { test } from "vitest";
-import { stubGraderHash } from "../class-course.ts";
+import { stubCourse } from "../class-course.ts";
 import { forms } from "./importers.ts";
 import { checkUploads } from "./uploads.ts";
 
-stubGraderHash();
+stubCourse();
 
 test.for(forms)("%s gets our grades or the student is listed, and no other cell changes", async (form) => {
   await checkUploads(form, { seed: forms.indexOf(form), numRuns: 1 });

@@ -45,6 +45,11 @@ export function toMeasureArgs(name: string): string[] {
   return ["@workbook/tools#measure", "--", name];
 }
 
+/** The output of a measurement that turbo has taken. */
+export function readMeasurement(root: string, name: string): string {
+  return readFileSync(join(root, "packages", "tools", ".workbook", `measured-${name}.txt`), "utf8");
+}
+
 /** The measurements that a lesson of this course shows. The others may need an exercise that isn't there. */
 export function listShownMeasurements(root: string): string[] {
   const lessons = exerciseIds(root).map((id) => readFileSync(join(root, "exercises", id, "README.md"), "utf8"));
@@ -60,7 +65,7 @@ function fromMeasurement(name: Measurement, format: (output: string, page: strin
     measurement: name,
     make(root, page) {
       execFileSync(...turboExecArgs(root, ...toMeasureArgs(name)));
-      return format(readFileSync(join(root, "packages", "tools", ".workbook", `measured-${name}.txt`), "utf8"), page);
+      return format(readMeasurement(root, name), page);
     },
   };
 }
