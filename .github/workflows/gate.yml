@@ -21,7 +21,10 @@ jobs:
         include:
           # Installs the packages, and runs the linter, the type checker and `npm test`.
           - { part: checks, command: .ci/run --quick }
-          - { part: packages, command: "npm ci --no-audit && .ci/run --project unit --project 'slow:*' --project packed" }
+          - {
+              part: packages,
+              command: "npm ci --no-audit && .ci/run --project unit --project 'slow:*' --project packed",
+            }
           - { part: browser, command: npm ci --no-audit && .ci/run --project browser }
           - { part: graders, command: npm ci --no-audit && .ci/run --project graders }
     runs-on: ubuntu-latest
