@@ -54,7 +54,9 @@ describe("a learner's folder", () => {
   it("has an index of exactly the pages in the folder", () => {
     const index = readFileSync(join(folder, "docs/README.md"), "utf8");
     const links = [...index.matchAll(/\]\(([^)]+)\)/g)].map(([, path]) => path);
-    expect(new Set(["README.md", "pictures", ...links])).toEqual(new Set(readdirSync(join(folder, "docs"))));
+    expect(new Set(["README.md", "pictures", "typedoc.config.js", ...links])).toEqual(
+      new Set(readdirSync(join(folder, "docs"))),
+    );
   });
 
   it("has a manifest for each exercise that asks no registry for the course's own packages", () => {
@@ -66,8 +68,9 @@ describe("a learner's folder", () => {
     });
   });
 
-  it("stops TypeDoc before it can replace a docs folder", () => {
-    const { status, stderr } = spawnSync(process.execPath, ["typedoc.config.js"], { cwd: folder, encoding: "utf8" });
+  it.each([".", "docs"])("stops TypeDoc in %s before it can replace a docs folder", (path) => {
+    const cwd = join(folder, path);
+    const { status, stderr } = spawnSync(process.execPath, ["typedoc.config.js"], { cwd, encoding: "utf8" });
 
     expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining("npm start") });
     expect(read("tsconfig.base.json").typedocOptions).toEqual({ out: ".workbook/typedoc" });

@@ -41,7 +41,8 @@ import { defineCourse } from "${vitestEntry}";
 export default defineCourse();
 `;
 
-/** TypeDoc's default output folder is `docs/`, which it would empty first. */
+/** TypeDoc's default output folder is `docs/`, which it would empty first. In an exercise, the tsconfig redirects it. */
+const typedocConfigPaths = ["typedoc.config.js", "docs/typedoc.config.js"];
 const typedocConfig = `/** Stops \`npx typedoc\`, which would otherwise replace the folder \`docs/\`. */
 console.error("Your course comes with its API reference, so there's nothing to generate. To read it, run: npm start");
 process.exit(1);
@@ -78,7 +79,8 @@ export function learnerFiles(course: Files): Files {
     const rewrite = rewriters.find(([pattern]) => pattern.test(path))?.[1];
     return rewrite ? [[path, () => Buffer.from(rewrite(read().toString("utf8"), path, course))]] : [];
   });
-  return new Map([...files, ["typedoc.config.js", () => Buffer.from(typedocConfig)]]);
+  const typedocGuards = typedocConfigPaths.map((path) => [path, () => Buffer.from(typedocConfig)] as const);
+  return new Map([...files, ...typedocGuards]);
 }
 
 function folderReadme(ids: readonly string[]): string {

@@ -31,7 +31,7 @@ function createRewriters(
   return {
     ...Object.fromEntries(ids.map((id) => [`exercises/${id}/package.json`, rewriteExerciseManifest])),
     // Updates need the record of file hashes, so Git must track it if the edition becomes a repository.
-    ".gitignore": (text) => text.replace(/^\.workbook\/$/m, `.workbook/*\n!${recordFile}`),
+    ".gitignore": (text) => text.replace(/^\.workbook\/$/m, `**/.workbook/*\n!${recordFile}`),
     "README.md": (text) => describeSelection(learnerReadme(text), exercises, selection !== undefined),
     "CHANGELOG.md": learnerChangelog,
     "docs/README.md": dropInstructorSections,
