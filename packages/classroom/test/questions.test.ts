@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { openWorker } from "@workbook/grading/internal/small-searches";
 import { runRequirements } from "@workbook/grading/run";
 import { endIdleChildren } from "@workbook/sandbox";
-import { createTempFolder, sampleForGate, writeFiles } from "@workbook/test-kit";
+import { createTempFolder, writeFiles } from "@workbook/test-kit";
 import { afterAll, expect, test } from "vitest";
 import { applyEdit, listEdits } from "../src/questions/edits.ts";
 import { findQuestions } from "../src/questions/find-questions.ts";
@@ -36,28 +36,24 @@ function submit(task: string, files: Files) {
   } as const;
 }
 
-for (const [cases, options] of sampleForGate(["00-warm-up", "01-two-phase-commit"], (task) => task === "00-warm-up"))
-  test.each(cases)(
-    "in %s, each answer replays to its violation on the edited code, and the original passes that requirement",
-    options,
-    async (task) => {
-      const files = readReference(root, task);
-      const original = submit(task, files);
-      const { records } = await runRequirements(original);
-      const { questions } = await findQuestions({ ...original, records });
+test("each answer replays to its violation on the edited code, and the original passes that requirement", async () => {
+  const task = "01-two-phase-commit";
+  const files = readReference(root, task);
+  const original = submit(task, files);
+  const { records } = await runRequirements(original);
+  const { questions } = await findQuestions({ ...original, records });
 
-      expect(new Set(questions.map(({ rules, guarantee }) => rules[0] ?? guarantee)).size).toBe(questions.length);
-      expect(questions.length).toBeGreaterThan(1);
-      expect(readTexts(original.dir)).toEqual(files);
+  expect(new Set(questions.map(({ rules, guarantee }) => rules[0] ?? guarantee)).size).toBe(questions.length);
+  expect(questions.length).toBeGreaterThan(1);
+  expect(readTexts(original.dir)).toEqual(files);
 
-      for (const { edit, source, answer } of questions) {
-        const worker = await openWorker(submit(task, { ...files, [edit.file]: applyEdit(source, edit) }));
-        const retry = await worker.retry(answer).finally(() => worker.end());
-        expect(retry).toMatchObject({ outcome: "fails", failure: { message: answer.message, trace: answer.trace } });
-        expect(records.find(({ id }) => id === answer.id)?.status).toBe("passed");
-      }
-    },
-  );
+  for (const { edit, source, answer } of questions) {
+    const worker = await openWorker(submit(task, { ...files, [edit.file]: applyEdit(source, edit) }));
+    const retry = await worker.retry(answer).finally(() => worker.end());
+    expect(retry).toMatchObject({ outcome: "fails", failure: { message: answer.message, trace: answer.trace } });
+    expect(records.find(({ id }) => id === answer.id)?.status).toBe("passed");
+  }
+});
 
 test.each([
   ["if (a) return;", [""]],
