@@ -70,7 +70,7 @@ it("the learner's folder gets pages and commands that are new in the package, an
   const { home, root } = begun();
   install(home, "1.1.0", { ...first, "docs/GLOSSARY.md": "words\n", "docs/HACKING.md": "for others\n" });
   readyCourse(root);
-  expect(readdirSync(join(home, "docs"))).toEqual(["GLOSSARY.md"]);
+  expect(readdirSync(join(home, "docs"))).toEqual(["GLOSSARY.md", "typedoc.config.js"]);
   const { name, scripts } = JSON.parse(readFileSync(join(home, "package.json"), "utf8"));
   expect(name).toBe("mine");
   expect(scripts).toMatchObject({ ...manifest.scripts, check: "workbook check" });
