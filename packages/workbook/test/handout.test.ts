@@ -119,6 +119,7 @@ describe("a handout", () => {
     expect(files.filter(isForLearners).filter((path) => path.startsWith("packages/protocols/"))).toEqual([
       "packages/protocols/package.json",
       "packages/protocols/tsconfig.json",
+      "packages/protocols/turbo.json",
     ]);
     expect(blackBoxManifest(textOf("packages/protocols/package.json"))).not.toContain("solution");
   });

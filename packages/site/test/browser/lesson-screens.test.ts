@@ -17,7 +17,7 @@ visitSite((begun) => {
 });
 
 const selections = [
-  { name: "three lessons", ids: findExercises(root, ["00", "01", "16"]), openingFigures: 1, stepFigures: 10 },
+  { name: "three lessons", ids: findExercises(root, ["00", "01", "16"]), openingFigures: 1, stepFigures: 8 },
   { name: "every lesson", ids: exerciseIds(root), openingFigures: 20, stepFigures: 130 },
 ];
 for (const [cases, options] of sampleForGate(selections, ({ ids }) => ids.length === 3))
