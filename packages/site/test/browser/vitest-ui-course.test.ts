@@ -55,10 +55,14 @@ it("the Vitest UI shows the current code's score, and nothing green until it pas
 
   // The same run with other code gets a new picture, without a reload.
   const picture = page.locator("#workbook-banner a img");
+  // A save outdates the picture, so a request for it that's still under way would get a 404.
+  const waitForPicture = () => picture.evaluate((image: HTMLImageElement) => image.decode());
+  await waitForPicture();
   const oldUrl = await picture.getAttribute("src");
   writeFileSync(shop, readFileSync(shop, "utf8").replaceAll(/(?<=void \{)$/gm, " // new"));
   await picture.and(page.locator(`:not([src="${oldUrl}"])`)).waitFor(longWait);
   expect(await picture.evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text())).toContain("// new");
+  await waitForPicture();
 
   cpSync(join(root, "solutions", "00-warm-up", "src", "shop.ts"), shop);
   await shows("passed", /100 of 100 points\s+Next: 01/);
