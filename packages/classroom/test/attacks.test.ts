@@ -146,8 +146,8 @@ describe.runIf(held)("a worker that serves a class", () => {
   const gradeCorrect = (isOneOfMany = true) => grade(right["shop.ts"]!, "full", { isOneOfMany }).then(withoutTimes);
   let cold: unknown;
 
-  /** The tests above hold each attack inside its child process. These end that process in different ways. */
-  const leavesTraces = ({ name }: Attack, index: number) =>
+  /** The tests above hold each attack inside its child process. The gate takes every eighth, and two that end it. */
+  const isInGate = ({ name }: Attack, index: number) =>
     index % 8 === 0 || ["fills-the-heap", "never-settles"].includes(name);
 
   /** Test files share a process. */
@@ -163,7 +163,7 @@ describe.runIf(held)("a worker that serves a class", () => {
   // A grade that isn't one of many takes the idle worker, and ends it.
   afterAll(() => gradeCorrect(false));
 
-  for (const [cases, options] of sampleForGate(attacks, leavesTraces))
+  for (const [cases, options] of sampleForGate(attacks, isInGate))
     test.for(cases)("grades a correct solution as a new worker does, after $name", options, async (attack) => {
       const workers = listOwnWorkers();
       expect(workers).toHaveLength(1);

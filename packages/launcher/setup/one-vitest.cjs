@@ -1,7 +1,6 @@
 /**
- * Keeps every exercise on the course's Vitest, whatever version an instructor's own exercise pins: the grader's runner
- * can't see tests that another copy has collected. `overrides` in package.json does that on npm 11. npm 10, which comes
- * with Node.js 20 and 22, ignores it in a workspace.
+ * Keeps every exercise on the course's Vitest, whatever version an instructor's own exercise pins, so that a security
+ * update reaches it too. `overrides` in package.json does that on npm 11, but npm 10 ignores it in a workspace.
  */
 const { existsSync, readFileSync, rmSync } = require("node:fs");
 const { join } = require("node:path");

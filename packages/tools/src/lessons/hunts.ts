@@ -57,7 +57,7 @@ function withSolutions(root: string, exercises: readonly string[] = exerciseIds(
 /**
  * Plays each hunt as a reader would. Returns a result for each exercise.
  *
- * @param isPlayed false for a mutant whose run is only replayed, which is enough to tell that it's out of date
+ * @param isPlayed false for a mutant whose run is only replayed, which shows whether the code still takes that run
  */
 export async function checkHunts(
   root: string,
