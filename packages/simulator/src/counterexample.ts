@@ -1,6 +1,7 @@
 /** Turns a failing seed into a short counterexample that can be replayed anywhere. */
 import { type Cluster, playback, Run, stepsAfterStarts, type Violation } from "@workbook/harness";
 import type { RunToCheck, RunVerdict } from "@workbook/harness/internal";
+import { removeFaultKinds } from "./fewer-faults.ts";
 import type { ScriptedMove } from "./move.ts";
 import type { PropertyFailure } from "./property-checker.ts";
 import { showEnding } from "./run-ending.ts";
@@ -33,7 +34,10 @@ export async function buildCounterexample(
     !wasFoundLate && digest === failedRun.digest && violation?.property === failedRun.violation?.property;
   if (!isReproduced) return reportNondeterminism(cluster, options, failedRun.seed);
 
-  const shrunk = options.shrinks === false ? original : await shrinkRecording(runner, original, options);
+  const isLeftWhole = options.shrinks === false || options.shrinkingEvents === 0 || violation?.lengthy;
+  const shrunk = isLeftWhole
+    ? original
+    : await removeFaultKinds(cluster, options, await shrinkRecording(runner, original, options));
   const counterexample = await replayViolation(cluster, options, shrunk, original);
   return counterexample ?? reportNondeterminism(cluster, options, failedRun.seed);
 }

@@ -69,6 +69,8 @@ export interface Swarm extends NodeFaultChances {
   readonly outage: Latency;
   /** The nodes that never restart after a crash, whatever `outage` says. */
   readonly staysDown?: readonly NodeId[];
+  /** The latency of every message until the healing phase, in place of a random one. @internal */
+  readonly steadyMs?: number;
   /** Gives every run exactly these probabilities, instead of a random fraction of each. Default: false. */
   readonly exact?: boolean;
   /** The maximum number of faults of each kind in one run. Default: unlimited. */
@@ -174,6 +176,7 @@ export class FaultInjector {
   private readonly sampleDelay: (random: RandomNumbers) => number;
   private readonly sampleOutage: (random: RandomNumbers) => number;
   private readonly atMost: Swarm["atMost"];
+  private readonly steadyMs: number | undefined;
 
   constructor(nodes: readonly NodeId[], latency: Latency, swarm: Swarm, random: RandomNumbers) {
     const pickSeverity = () => (swarm.exact ? 1 : sampleSeverity(random));
@@ -201,10 +204,13 @@ export class FaultInjector {
     this.sampleDelay = sampler(latency);
     this.sampleOutage = sampler(swarm.outage);
     this.atMost = swarm.atMost;
+    this.steadyMs = swarm.steadyMs;
   }
 
   /** Samples a message's latency in milliseconds. */
   sampleLatency(from: number, to: number, random = this.random): number {
+    if (this.isActive && this.steadyMs !== undefined) return this.steadyMs;
+
     const ms = this.sampleDelay(random);
     const isSlow = this.isActive && this.slowLinks[from * this.size + to] === 1;
     return isSlow ? ms * slowLinkFactor : ms;

@@ -1,5 +1,6 @@
 /** Internal: for the other packages of this project. */
 export { hasFaults, noFaults } from "./fault-injector.ts";
+export { allowOnly, listFaultKinds, listSmallerSets, slowDown } from "./fewer-faults.ts";
 export type { LongFault } from "./outlast/fault-plan.ts";
 export { type Outlasted, type OutlastSpec, outlast, outlastConfig } from "./outlast/outlast.ts";
 export { PropertyChecker } from "./property-checker.ts";

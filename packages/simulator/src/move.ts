@@ -157,19 +157,28 @@ export function findMessage(
   { kind: action, message: number }: MessageChoice,
   isTimely: (message: MessageInFlight) => boolean,
 ): MessageInFlight | undefined {
-  const candidates = [...cluster.model.flight.all()].filter((message) => {
+  const { flight } = cluster.model;
+  const isCandidate = (message: MessageInFlight) => {
     const { from, to, kind } = message.envelope;
     const isOnSameLink = from === target.from && to === target.to;
     if (!isOnSameLink || kind !== target.kind) return false;
     if (action !== "deliver") return true;
     return isTimely(message) && cluster.links?.isNext(message) !== false;
-  });
-  if (candidates.length === 0) return undefined;
+  };
 
   const body = canonical(target.body);
-  const exactMatches = candidates.filter(({ envelope }) => canonical(envelope.body) === body);
-  const typeMatches = candidates.filter(({ envelope }) => messageType(envelope) === messageType(target));
-  return exactMatches.find((message) => message.number === number) ?? exactMatches[0] ?? typeMatches[0];
+  const hasSameBody = ({ envelope }: MessageInFlight) => canonical(envelope.body) === body;
+  const sameNumber = flight.has(number) ? flight.get(number) : undefined;
+  if (sameNumber && isCandidate(sameNumber) && hasSameBody(sameNumber)) return sameNumber;
+
+  // Thousands of messages may be in flight, so stop at the first with the same content.
+  let sameType: MessageInFlight | undefined;
+  for (const message of flight.all()) {
+    if (!isCandidate(message)) continue;
+    if (hasSameBody(message)) return message;
+    if (messageType(message.envelope) === messageType(target)) sameType ??= message;
+  }
+  return sameType;
 }
 
 function messageType({ body }: Envelope): unknown {

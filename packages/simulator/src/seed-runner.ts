@@ -62,6 +62,9 @@ export interface Recording {
   readonly healingStart: number;
 }
 
+/** Keeps the variations of a seed apart from its neighbors. */
+const variationStride = 1_000_003;
+
 /** Runs one cluster with one configuration. */
 export class SeedRunner {
   protected readonly cluster: Cluster;
@@ -86,6 +89,11 @@ export class SeedRunner {
 
   record(seed: number, createRun = (setup: RunSetup) => this.createRun(setup)): Promise<Recording> {
     return this.runRecorded(seed, (setup) => this.setLimits(createRun(setup)));
+  }
+
+  /** Records a run with other latencies and faults, in which the nodes get the same random numbers. */
+  recordVariation(seed: number, variation: number): Promise<Recording> {
+    return this.record(seed, (setup) => this.createRun({ ...setup, scheduleSeed: seed + variation * variationStride }));
   }
 
   /** Runs a script, and records the moves that were enabled. */

@@ -8,14 +8,14 @@
 import { shrink, sizeOf } from "./delta-debugging.ts";
 import type { ScriptedMove } from "./move.ts";
 import type { Pace, RetimingPlan } from "./retimed-run.ts";
-import type { Recording, SeedRunner } from "./seed-runner.ts";
+import type { Recording, SeedResult, SeedRunner } from "./seed-runner.ts";
 import type { SimulateOptions } from "./simulation.ts";
 
 type Script = readonly ScriptedMove[];
 type ShrinkOptions = Pick<SimulateOptions, "signal" | "shrinkingEvents">;
 
 /** The default event budget for shrinking one failure, and the part of a budget that drafts may use. */
-const defaultShrinkingEvents = 3_000_000;
+export const defaultShrinkingEvents = 3_000_000;
 const draftShare = 0.75;
 /** A long run that needs all of its moves would otherwise use the whole budget, and gain nothing. */
 const maxFruitlessEvents = 200_000;
@@ -31,12 +31,7 @@ const minHealingEvents = 200;
 const exactPaces: readonly Pace[] = ["hurried", "recorded", "earliest"];
 
 /** Returns the original if no script reproduces its failure. */
-export async function shrinkRecording(
-  runner: SeedRunner,
-  original: Recording,
-  options: ShrinkOptions,
-): Promise<Recording> {
-  if (original.result.violation?.lengthy || options.shrinkingEvents === 0) return original;
+export function shrinkRecording(runner: SeedRunner, original: Recording, options: ShrinkOptions): Promise<Recording> {
   return new RecordingShrinker(runner, original, options).run();
 }
 
@@ -149,12 +144,10 @@ class RecordingShrinker {
   private async reproduce(plan: RetimingPlan): Promise<Recording | undefined> {
     if (this.options.signal?.aborted) return undefined;
 
-    const { seed, violation, failedAtEnd } = this.original.result;
-    const rerun = await this.runner.retime(seed, plan);
-    const { result } = rerun;
-    this.eventsUsed += result.events;
+    const rerun = await this.runner.retime(this.original.result.seed, plan);
+    this.eventsUsed += rerun.result.events;
 
-    const isSameFailure = result.violation?.property === violation?.property && result.failedAtEnd === failedAtEnd;
+    const isSameFailure = failsAlike(rerun.result, this.original.result);
     return isSameFailure && sizeOf(scriptOf(rerun)) <= plan.maxMoves ? rerun : undefined;
   }
 
@@ -165,12 +158,16 @@ class RecordingShrinker {
   }
 }
 
+export function failsAlike(left: SeedResult, right: SeedResult): boolean {
+  return left.violation?.property === right.violation?.property && left.failedAtEnd === right.failedAtEnd;
+}
+
 /** The last item, and earlier ones at doubling distances. */
 function* sampleBackwards<T>(items: readonly T[]): Generator<T> {
   for (let distance = 1; distance <= items.length; distance *= 2) yield items.at(-distance)!;
 }
 
 /** The moves to shrink. For a missed goal, that excludes the healing phase, which each rerun generates anew. */
-function scriptOf({ moves, healingStart, result }: Recording): Script {
+export function scriptOf({ moves, healingStart, result }: Recording): Script {
   return result.failedAtEnd ? moves.slice(0, healingStart) : moves;
 }

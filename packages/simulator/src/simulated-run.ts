@@ -28,6 +28,8 @@ export interface RunSetup {
   readonly cluster: Cluster;
   readonly config: CompleteConfig;
   readonly seed: number;
+  /** The seed of the latencies and faults. Default: `seed`. */
+  readonly scheduleSeed?: number;
   readonly live: LiveRun;
   readonly checker: PropertyChecker;
   readonly record?: Recorder | undefined;
@@ -110,14 +112,15 @@ export class SimulatedRun implements Driver {
   /** Messages that were sent before all nodes had started. */
   protected startupMessages: MessageInFlight[] | undefined = [];
 
-  constructor({ cluster, config, seed, live, checker, record, hashesEffects = false, yieldControl }: RunSetup) {
-    this.hashesEffects = hashesEffects;
-    this.yieldControl = yieldControl;
+  constructor(setup: RunSetup) {
+    const { cluster, config, seed, scheduleSeed = seed, live, checker, record } = setup;
+    this.hashesEffects = setup.hashesEffects ?? false;
+    this.yieldControl = setup.yieldControl;
     this.config = config;
     this.checker = checker;
 
-    this.random = new RandomNumbers(seed);
-    this.outageRandom = new RandomNumbers(-1 - seed);
+    this.random = new RandomNumbers(scheduleSeed);
+    this.outageRandom = new RandomNumbers(-1 - scheduleSeed);
     this.injector = new FaultInjector(Object.keys(cluster.nodes), config.latency, config.faults, this.random);
     this.cluster = new SimulatedCluster({ cluster, live, checker, seed, driver: this, record, fifo: config.fifo });
   }

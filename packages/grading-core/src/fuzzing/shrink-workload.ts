@@ -4,7 +4,8 @@
  * violates the same property.
  */
 import { rules } from "@workbook/harness";
-import { Rng, type SampledViolation, type Simulation } from "@workbook/simulator";
+import { Rng, type SampledViolation, type Simulation, seedsOf } from "@workbook/simulator";
+import { allowOnly, listFaultKinds, listSmallerSets, slowDown } from "@workbook/simulator/internal";
 import type { Search } from "../searches/search-log.ts";
 import type { SimulationOptions } from "../searches/search-options.ts";
 
@@ -76,33 +77,60 @@ type Attempt = (
   restrict: (options: SimulationOptions) => SimulationOptions,
 ) => Promise<Search | undefined>;
 
-/** Returns the search with the shortest run that violates the same property, if it's shorter than the original. */
+/** Returns the search with the simplest run that violates the same property, if it's simpler than the original. */
 export async function shrinkWorkload(
   trial: number,
   original: SampledViolation,
   simulate: Attempt,
 ): Promise<Search | undefined> {
+  const restrict = (options: SimulationOptions) => restrictTo(original.property, options);
+  const smaller = await findSimpler(original, (attempt) => simulate({ trial, attempt }, restrict));
+
+  // In some workloads, only a fault brings about what the bug needs, such as a backlog. In others, a slow network does.
+  const simplest = (smaller?.result as Simulation | undefined)?.violation ?? original;
+  for (const kinds of listSmallerSets(listFaultKinds(simplest.choices))) {
+    const calmDown = (options: SimulationOptions) => ({
+      ...slowDown(allowOnly(kinds, restrict(options))),
+      seeds: seedsOf(options.seeds).slice(0, 1),
+    });
+    const calmer = await findSimpler(simplest, (attempt) => simulate({ trial, attempt }, calmDown));
+    if (calmer) return calmer;
+  }
+  return smaller;
+}
+
+/** Makes the attempts in order, until the run is short or the budget is spent. */
+async function findSimpler(
+  original: SampledViolation,
+  simulate: (attempt: number) => Promise<Search | undefined>,
+): Promise<Search | undefined> {
   let best: Search | undefined;
-  let bestSteps = original.steps;
+  let simplest = original;
   let events = 0;
   let failures = 0;
 
-  for (let attempt = 1; attempt <= sizeLimits.length && bestSteps > shortRunSteps; attempt++) {
-    const search = await simulate({ trial, attempt }, (options) => restrictTo(original.property, options));
+  for (let attempt = 1; attempt <= sizeLimits.length && simplest.steps > shortRunSteps; attempt++) {
+    const search = await simulate(attempt);
     if (!search) break;
 
     const { violation, coverage, todos } = search.result as Simulation;
     events += coverage.events;
     if (violation) failures++;
 
-    const isShorterReproduction = violation?.property === original.property && violation.steps < bestSteps;
-    if (isShorterReproduction && todos.length === 0) {
+    const isReproduction = violation?.property === original.property && todos.length === 0;
+    if (isReproduction && isSimpler(violation, simplest)) {
       best = search;
-      bestSteps = violation.steps;
+      simplest = violation;
     }
     if (events >= budget.searchEvents || failures >= budget.failures) break;
   }
   return best;
+}
+
+/** A needless kind of fault sends the learner to the wrong code, so it weighs more than any number of steps. */
+function isSimpler(left: SampledViolation, right: SampledViolation): boolean {
+  const extraKinds = listFaultKinds(left.choices).length - listFaultKinds(right.choices).length;
+  return extraKinds === 0 ? left.steps < right.steps : extraKinds < 0;
 }
 
 /** Applies the budget. A violation of another property ends the attempt, and isn't worth shrinking. */

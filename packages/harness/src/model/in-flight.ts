@@ -105,6 +105,11 @@ export class InFlight {
     return this.byNumber.values();
   }
 
+  /** Returns whether the message with this number is in flight. */
+  has(number: number): boolean {
+    return this.byNumber.has(number);
+  }
+
   /** The message in flight with this number. */
   get(number: number): MessageInFlight {
     const message = this.byNumber.get(number);
