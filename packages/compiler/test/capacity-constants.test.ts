@@ -114,3 +114,9 @@ it.each<[string, (number | undefined)[]]>([
   const checks = analyzeCode(code).limitChecks.filter(({ names }) => names.includes("n"));
   expect(checks.map(({ limit }) => limit)).toEqual(limits);
 });
+
+it("finds where a count is used", () => {
+  const code = "const rows = []; rows.slice(0, 5000)";
+  const sites = analyzeCode(code).countSites.map(({ count, location }) => [count, location.end - location.start]);
+  expect(sites).toEqual([[5_000, "5000".length]]);
+});

@@ -261,7 +261,8 @@ class Attempt {
     }
 
     await search.run(Math.min(spentReductionThreshold, maxStates / 2));
-    const stoppedAtThreshold = search.stopReason === "bound" && !system.endless && search.table.size <= maxStates;
+    const canGoOn = !system.endless && !system.hasHugeStep;
+    const stoppedAtThreshold = search.stopReason === "bound" && canGoOn && search.table.size <= maxStates;
     if (!stoppedAtThreshold) return search;
 
     const reducedSearch = await this.searchWithoutSpent(search);

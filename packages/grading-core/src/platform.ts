@@ -17,6 +17,8 @@ export interface TargetCode {
   readonly durations?: readonly number[] | undefined;
   /** Where its sources compare a growing value with a limit. */
   readonly limitChecks?: Bundle["limitChecks"];
+  /** Where its sources use each of the `capacities`. */
+  readonly countSites?: Bundle["countSites"];
   /** True if it computes delays from the time, which a search freezes. @internal */
   readonly stillClock?: boolean | undefined;
   /** Likely oversights in its sources. */

@@ -106,6 +106,13 @@ it("a failure names the short pause that a timeout has overtaken", async () => {
   );
 });
 
+it("a failure doesn't blame a short pause of a provided node", async () => {
+  const options = { faults: none, always: [neverAborts] };
+  const body: RequirementBody = async ({ explore }) =>
+    expectResult(await explore(service({ pauses: [5] }), options)).toHold();
+  expect(await grade(body, { labels: { provided: ["server"] } })).toMatchObject({ status: "failed", notes: [] });
+});
+
 describe("a goal that needs a poll while a message is in flight", () => {
   const inquiry = defineCluster("inquiry", ({ works, pollsForever }: Record<"works" | "pollsForever", boolean>) => ({
     nodes: {

@@ -1,7 +1,7 @@
 import { findWriteSite } from "@workbook/compiler";
 import { privateMark } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
-import { findGrowth } from "../src/unbounded/growth.ts";
+import { findGrowth, findMultiplier } from "../src/unbounded/growth.ts";
 
 const code = `class Other {
   onAck() { this.attempts++; }
@@ -13,6 +13,9 @@ class _Coordinator {
   again() { this.ctx.log.force({ type: "end" }); }
   stamp() { tick.unused(()=>this.ctx.now()); this.ctx.call("db", {}); }
   poll() { this.ctx.call("db", { at: this.ctx.now() }, { timeoutMs: 5 }); }
+  jitter() { return this.ctx.random(); }
+  tell() { this.ctx.send("p1", { type: "prepare" }); }
+  tellAgain() { this.ctx.send("p1", { type: "decision" }); }
 }`;
 const map = {
   sources: [{ name: "coordinator.ts", own: true }],
@@ -142,4 +145,16 @@ describe("the note on an unfinished search", () => {
     const steps = Array.from({ length: 50 }, (_, index) => step(`attempts: ${index % 3}`));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBeUndefined();
   });
+});
+
+it("without growth, the note names a node's random numbers, or else its counter", () => {
+  const drawing = [1, 2, 3].map((draws) => ({ ...step("attempts: 0"), draws }));
+  expect(findMultiplier({ node: "coordinator", steps: drawing }, bundle)).toContain("ctx.random() (coordinator.ts:11)");
+
+  const counting = [1, 2, 3, 4, 5].map((count) => step(`attempts: ${count}`));
+  expect(findMultiplier({ node: "coordinator", steps: counting }, bundle)).toContain("(coordinator.ts:6,");
+});
+
+it("a message's line is the one that sends its type", () => {
+  expect(bundle.changes({ className: "Coordinator", message: "decision" })).toBe("coordinator.ts:13");
 });

@@ -17,7 +17,7 @@ type Matchers = ExplorationMatchers<void>;
 export const expectResult = expect as unknown as (result: object) => Matchers & { readonly not: Matchers };
 
 /** The constants that the graded code is said to contain. */
-type Constants = Pick<TargetCode, "capacities" | "durations" | "limitChecks" | "stillClock">;
+type Constants = Pick<TargetCode, "capacities" | "countSites" | "durations" | "labels" | "limitChecks" | "stillClock">;
 
 interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick<Platform, "reportSlowness"> {
   readonly points?: number;
@@ -31,8 +31,8 @@ interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick
 export function createGrader(build: (params: never) => Cluster) {
   return async (body: RequirementBody, options: Options = {}): Promise<RequirementRecord> => {
     const { points = 1, setting, target = { kind: "submission" }, visibility = "public" } = options;
-    const { capacities, durations, limitChecks, stillClock, reportSlowness } = options;
-    const constants = { capacities, durations, limitChecks, stillClock };
+    const { capacities, countSites, durations, labels, limitChecks, stillClock, reportSlowness } = options;
+    const constants = { capacities, countSites, durations, labels, limitChecks, stillClock };
     const open = async ({ params }: Cluster) => ({ ...ownNodes(build(params as never)), close: async () => {} });
     const restore = providePlatform({
       hostEnvironment: nodeHostEnvironment,

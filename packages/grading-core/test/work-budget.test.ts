@@ -6,6 +6,7 @@
 import { always, type Context, defineCluster, none, sometimes } from "@workbook/harness";
 import { expect, it } from "vitest";
 import { currentLog } from "../src/searches/search-log.ts";
+import { WorkBudget } from "../src/searches/work-budget.ts";
 import { createGrader, expectResult } from "./support.ts";
 
 function setTimers(ctx: Context): void {
@@ -114,4 +115,9 @@ it("a goal among too many states costs no points, and the note names it", async 
 
 it("code that only sets timers fails, however many states it has", async () => {
   expect(await gradeLock({ digits: "c".repeat(30), isIdle: true })).toMatchObject({ status: "failed" });
+});
+
+it("a lower scale reduces the side budgets too", () => {
+  const budget = Object.assign(new WorkBudget(), { scale: 0.1 });
+  expect(budget.for("countdowns").allowSearch()).toBe(new WorkBudget().for("countdowns").allowSearch() / 10);
 });

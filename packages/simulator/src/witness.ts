@@ -25,8 +25,14 @@ export type Unchecked =
   | { readonly code: "limit-reached"; readonly survey?: "judged-in-part" | "not-judged" }
   | { readonly code: "faults-skipped"; readonly skipped: number }
   | { readonly code: "runs-skipped"; readonly skipped: number }
-  | { readonly code: "size-not-exceeded"; readonly count: number }
-  | { readonly code: "count-not-exceeded"; readonly count: number; readonly skipped: number; readonly planned: number };
+  | ({ readonly code: "size-not-exceeded" } & PossibleLimit)
+  | ({ readonly code: "count-not-exceeded"; readonly skipped: number; readonly planned: number } & PossibleLimit);
+
+/** A number in the code, and the line that uses it, if that's known. */
+interface PossibleLimit {
+  readonly count: number;
+  readonly location?: string | undefined;
+}
 
 /** A run stops waiting for its witness after this many events. */
 export const maxWitnessEvents = 60_000;

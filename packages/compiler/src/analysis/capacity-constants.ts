@@ -40,6 +40,18 @@ export interface LimitCheck<Location = string> {
   readonly location: Location;
 }
 
+/** Where the code uses a count in a way that may make it a limit. */
+export interface CountSite<Location = string> {
+  readonly count: number;
+  readonly location: Location;
+}
+
+/** The places of a submission's limits. They only serve messages, so they're no part of a bundle's hash. */
+export interface LimitSites<Location = string> {
+  readonly limitChecks: readonly LimitCheck<Location>[];
+  readonly countSites: readonly CountSite<Location>[];
+}
+
 /** What is known about the values of one unit. */
 interface Unit {
   parent?: Unit;
@@ -62,7 +74,7 @@ export function findConstants(
   program: Program,
   syntax: SyntaxIndex,
   isLearnerCode: (node: Node) => boolean,
-): CodeConstants & { readonly limitChecks: readonly LimitCheck<Node>[] } {
+): CodeConstants & LimitSites<Node> {
   const flow = new ValueFlow(program, syntax, isLearnerCode);
   const nodes: AnyNode[] = [];
   full(program, (node) => nodes.push(node as AnyNode));
@@ -71,8 +83,10 @@ export function findConstants(
   for (const node of nodes.filter(isLearnerCode)) finder.visit(node);
 
   const sort = (numbers: readonly number[]) => [...new Set(numbers.map(Math.abs))].sort((left, right) => left - right);
+  const countSites = finder.counts.filter(({ count }) => Number.isInteger(count) && count >= minCapacity);
   return {
-    capacities: sort(finder.counts).filter((count) => Number.isInteger(count) && count >= minCapacity),
+    capacities: sort(countSites.map(({ count }) => count)),
+    countSites,
     durations: sort(finder.durations).filter(isAmount),
     limitChecks: finder.checks,
   };
@@ -148,7 +162,7 @@ function findTime(node: AnyNode): Node | undefined {
 }
 
 class LimitFinder {
-  readonly counts: number[] = [];
+  readonly counts: CountSite<Node>[] = [];
   readonly durations: number[] = [];
   readonly checks: LimitCheck<Node>[] = [];
   private readonly syntax: SyntaxIndex;
@@ -183,7 +197,7 @@ class LimitFinder {
     const { ms, counts } = this.units.of(operand);
     const { values, vertices } = this.flow.trace(operand);
     const isInDoubt = counts && !listNames(vertices, this.flow).some((name) => timeName.test(name));
-    if (!ms || isInDoubt) this.counts.push(...values);
+    if (!ms || isInDoubt) this.counts.push(...values.map((value) => ({ count: Math.abs(value), location: operand })));
   }
 
   /**
@@ -221,7 +235,8 @@ class LimitFinder {
     const { ms } = this.units.of(growing);
     const accumulates = ms && !isTime && (origin.steps.has("+") || origin.steps.has("-"));
     const step = Math.min(...origin.values.filter(isAmount));
-    if (accumulates) this.counts.push(Math.ceil(largest / (step < largest ? step : 1)));
+    const attempts = Math.ceil(largest / (step < largest ? step : 1));
+    if (accumulates) this.counts.push({ count: attempts, location: growing });
 
     const limit = largest * (isTime ? (ms ?? 1) : 1) || undefined;
     this.checks.push({ names: listNames(origin.vertices, this.flow), limit, isTime, location: growing });

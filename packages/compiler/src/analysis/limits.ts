@@ -4,7 +4,7 @@ import { type Limit, specialLimits } from "@workbook/harness/internal";
 import type { Node, Program } from "acorn";
 import type { Variable } from "eslint-scope";
 import { Bookkeeping } from "./bookkeeping.ts";
-import { type CodeConstants, findConstants, type LimitCheck } from "./capacity-constants.ts";
+import { type CodeConstants, findConstants, type LimitSites } from "./capacity-constants.ts";
 import { CounterSaturation } from "./counter-saturation.ts";
 import { findIgnoredReads } from "./ignored-reads.ts";
 import { measuresDelays } from "./measured-delays.ts";
@@ -17,7 +17,7 @@ import { Wrappers } from "./wrappers.ts";
 export interface CodeLimits extends FieldLimits, CodeConstants {}
 
 /** The limits that go into a bundle, and the places in the code that have to be instrumented for them. */
-export interface FoundLimits extends CodeLimits {
+export interface FoundLimits extends CodeLimits, LimitSites<Node> {
   /** The saturation limits of local variables. */
   readonly variables: ReadonlyMap<Variable, Limit>;
   /** The calls of `ctx.now()` and `ctx.random()` that add nothing to a node's state. */
@@ -26,7 +26,6 @@ export interface FoundLimits extends CodeLimits {
   readonly storedReads: readonly Node[];
   /** The calls of `ctx.now()` whose times end in unread fields of records. */
   readonly recordedReads: readonly Node[];
-  readonly limitChecks: readonly LimitCheck<Node>[];
 }
 
 export function findLimits(program: Program, syntax: SyntaxIndex, isLearnerCode: (node: Node) => boolean): FoundLimits {

@@ -8,7 +8,12 @@ import { hookSuffix } from "../instrument/insertions.ts";
 import type { Bundle } from "./compile.ts";
 
 /** Seals a bundle. Its nodes still send the same messages and log the same records. */
-export async function sealed({ slips: _, limitChecks: _checks, ...bundle }: Bundle): Promise<Bundle> {
+export async function sealed({
+  slips: _,
+  limitChecks: _checks,
+  countSites: _sites,
+  ...bundle
+}: Bundle): Promise<Bundle> {
   const { literals, names } = findIdentifiers(bundle);
   const code = literals.reduceRight((result, { start, end, value }) => {
     return `${result.slice(0, start)}${JSON.stringify(anonymize(String(value), literals))}${result.slice(end)}`;

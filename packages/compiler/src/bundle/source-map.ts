@@ -87,13 +87,15 @@ function readStackFrames(error: unknown): string[] {
   }
 }
 
-/** A mutable part of a node: a field of its class, a record in its log, or what the harness keeps for it. */
+/** A part of a node: a field of its class, a record in its log, a message that it sends, or what the harness keeps for it. */
 export interface NodePart {
   readonly className: string;
   /** The field's name; left out for the log. */
   readonly field?: string;
   /** The `type` of the record, if it has one. */
   readonly record?: string;
+  /** The `type` of a message that it sends. Empty if the message has none. */
+  readonly message?: string;
   /** The method of the context that changes it, for the clock, random numbers, sleeps and the ids of calls. */
   readonly method?: "now" | "random" | "call" | "sleep";
 }
@@ -101,13 +103,13 @@ export interface NodePart {
 /** Finds a line of the submission that writes to a part of a node, such as `coordinator.ts:31`, by text search. */
 export function findWriteSite(
   { code, map }: { readonly code: string; readonly map: BundleMap },
-  { className, field, record, method }: NodePart,
+  part: NodePart,
 ): string | undefined {
+  const { className } = part;
   const classPattern = new RegExp(`\\bclass _?${escapeRegExp(className)}\\b|\\b${escapeRegExp(className)} = class\\b`);
   const classOffset = Math.max(0, code.search(classPattern));
 
-  const writePatterns = field === undefined ? listLogWritePatterns(record) : listFieldWritePatterns(field);
-  for (const pattern of method ? methodPatterns[method] : writePatterns) {
+  for (const pattern of listPatterns(part)) {
     const offsets = [...code.matchAll(new RegExp(pattern, "g"))].map(({ index }) => index);
     // Base and helper classes precede the class in the bundle, so search backwards next.
     const earlierOffsets = offsets.filter((offset) => offset < classOffset).reverse();
@@ -120,6 +122,19 @@ export function findWriteSite(
     }
   }
   return undefined;
+}
+
+function listPatterns({ field, record, message, method }: NodePart): string[] {
+  if (method) return methodPatterns[method];
+  if (message !== undefined) return listSendPatterns(message);
+  return field === undefined ? listLogWritePatterns(record) : listFieldWritePatterns(field);
+}
+
+/** A message may be built in one place and sent in another, and a queue may send all types in one line. */
+function listSendPatterns(type: string): string[] {
+  const anySend = "\\.(send|broadcast|call)\\(";
+  const literal = `type:\\s*"${escapeRegExp(type)}"`;
+  return [`${anySend}[^;]*${literal}`, literal, anySend];
 }
 
 /** Patterns for calls of the context's methods. They skip reads wrapped in `unused(…)`, which a search ignores. */

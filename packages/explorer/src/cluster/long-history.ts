@@ -21,6 +21,8 @@ interface HistoryStep {
   readonly log: readonly Plain[];
   /** True if the time influences what the node does. */
   readonly readsClock?: boolean;
+  /** How many random numbers the node has drawn. */
+  readonly draws?: number;
   /** The variables of the suspended functions, each with the location of its `await`. */
   readonly variables?: readonly { readonly name: string; readonly value: string; readonly place: string }[];
 }
@@ -48,7 +50,7 @@ export async function replayHistory(node: NodeId, inputs: readonly Input[], exec
   let log: readonly Plain[] = start?.kind === "start" ? start.log : [];
   let sleeps = 0;
   const steps = results.map((result, index) => {
-    const { effects, fields, readsClock, waiting = "" } = { ...result, ...result.effective };
+    const { effects, fields, readsClock, draws, waiting = "" } = { ...result, ...result.effective };
     log = effects.reduce(applyToLog, log);
     sleeps += effects.filter(({ kind }) => kind === "sleep").length - Number(inputs[index]?.kind === "wake");
     return {
@@ -58,6 +60,7 @@ export async function replayHistory(node: NodeId, inputs: readonly Input[], exec
       fields,
       log,
       readsClock,
+      draws,
       variables: listCounters(parseState(waiting)),
     };
   });

@@ -165,7 +165,7 @@ export class Lookahead {
     return step;
   }
 
-  /** Returns `undefined` if the search has no executions left. */
+  /** Returns `undefined` if the search is at its bound. */
   private async take(before: Local, input: number): Promise<Step | undefined> {
     await this.system.execute(before, input);
     return before.memo.has(input) ? stepOf(before, input, this.system) : undefined;

@@ -173,7 +173,8 @@ export class Search {
 
     for (let layer = frontier.next(); layer && !this.isViolationFinal(layer); layer = frontier.next()) {
       await this.expandLayer(layer);
-      if (!this.stopReason && this.isAtBound && this.frontierSize > 0) this.stopReason = "bound";
+      const isCutOff = this.system.hasHugeStep || (this.isAtBound && this.frontierSize > 0);
+      if (isCutOff) this.stopReason ??= "bound";
       if (this.stopReason) return;
     }
   }

@@ -29,6 +29,11 @@ export interface System {
    * may no longer compute the reactions that it asks for.
    */
   readonly endless?: boolean;
+  /**
+   * Becomes true if a reaction sends too many messages to search on, and so lacks its crashes. The search then stops
+   * after its current layer, in which that reaction may still exceed the cap on messages in flight.
+   */
+  readonly hasHugeStep?: boolean;
 
   // Reactions to inputs. Computing one may mean running the protocol's code, which is asynchronous. So these methods
   // return `undefined` for a reaction that isn't known yet: await `resolve`, and then ask again.

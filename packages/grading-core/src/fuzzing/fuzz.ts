@@ -189,6 +189,7 @@ export async function fuzzTarget({ testCase, log, signal }: SearchContext, optio
   const last = trialLog.searches.at(-1);
   if (!last) return emptySimulation(setting);
 
+  log.code = trialLog.code;
   const trialResults = trialLog.searches.map((search) => search.result as Simulation);
   const result = { ...mergeResults(trialResults), setting, ...gaps };
   log.searches.push({ ...last, result, scope, elapsedMs: sum(trialLog.searches, ({ elapsedMs }) => elapsedMs) });

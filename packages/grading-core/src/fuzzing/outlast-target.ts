@@ -7,6 +7,7 @@ import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
 import { firstOf, formatDuration } from "@workbook/harness/internal";
 import type { SimulateOptions, Simulation } from "@workbook/simulator";
 import { type LongFault, type Outlasted, type OutlastSpec, outlast, outlastConfig } from "@workbook/simulator/internal";
+import type { FloodPolicy } from "../floods/policies.ts";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import { checkerLimits } from "../searches/checker-limits.ts";
@@ -71,7 +72,13 @@ export async function outlastTarget(
   const conditions = { ...simulation, network: "multiset" } as const;
   const scope = { kind: "outlast", description } as const;
   const ifSkipped = emptySimulation(setting);
-  return runSearch(context, { clusters: [cluster], setting, conditions, scope, ifSkipped, search });
+  const floods = floodsOfOutlast(options);
+  return runSearch(context, { clusters: [cluster], setting, conditions, scope, ifSkipped, floods, search });
+}
+
+export function floodsOfOutlast(options: OutlastOptions): FloodPolicy {
+  const { allows } = readExemptions(options);
+  return { sign: "growth", mayLose: ({ from, to }) => allows({ from, to, kind: "burst", message: 0 }) };
 }
 
 function readExemptions({ exempt = {} }: OutlastOptions): Pick<OutlastSpec, "allows" | "mayDuplicate"> {

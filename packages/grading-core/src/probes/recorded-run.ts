@@ -26,8 +26,11 @@ import { judgeSimulatedRun } from "@workbook/simulator";
 import type { Token } from "@workbook/token";
 import { isFunctionTest } from "../calls/function-test.ts";
 import { type RepeatedCall, repeatCall } from "../calls/repeat-call.ts";
+import { confirmFlood } from "../floods/confirm-flood.ts";
+import { type FloodPolicy, floodsOfExploration, floodsOfSimulation } from "../floods/policies.ts";
+import { floodSuspicion } from "../floods/rounds.ts";
 import { findTrials } from "../fuzzing/fuzz.ts";
-import { toSimulation } from "../fuzzing/outlast-target.ts";
+import { floodsOfOutlast, toSimulation } from "../fuzzing/outlast-target.ts";
 import { findAliases } from "../migrations/renamed-nodes.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
@@ -35,8 +38,8 @@ import type { RequirementBody, TestCase } from "../requirements/test-case.ts";
 import { checkScriptGoals } from "../scripting/play-target.ts";
 import { exceedsBound, raiseCap } from "../searches/checker-limits.ts";
 import { chooseCountdowns } from "../searches/countdown-search.ts";
-import { endsInFlood } from "../searches/floods.ts";
 import { openTarget } from "../searches/run-search.ts";
+import type { SimulationOptions } from "../searches/search-options.ts";
 import { emptyExploration, emptySimulation, listRetryCounts, withExerciseDefaults } from "../searches/search-target.ts";
 
 /** The token fields that are needed to check a run. */
@@ -134,8 +137,9 @@ class RunChecker {
     const { run } = this;
     const isTimed = isSimulated(run);
 
-    const simulate: EngineTools["simulate"] = async (cluster, options) => {
-      if (isTimed) await this.checkRun({ testCase, cluster, options, endProperties: [], judge: judgeSimulatedRun });
+    const simulate = async (cluster: Cluster, options: SimulationOptions, floods = floodsOfSimulation(options)) => {
+      const search = { testCase, cluster, options, floods, endProperties: [] };
+      if (isTimed) await this.checkRun({ ...search, judge: judgeSimulatedRun });
       return emptySimulation("");
     };
 
@@ -158,12 +162,13 @@ class RunChecker {
         const isMatch =
           !isTimed && run.choices.length <= maxExploredSteps && network === run.network && crashCuts === run.crashCuts;
         const endProperties = nonBlocking ? ["non-blocking"] : [];
-        if (isMatch) await this.checkRun({ testCase, cluster, options, endProperties, judge: checkExploredRun });
+        const search = { testCase, cluster, options, floods: floodsOfExploration(options), endProperties };
+        if (isMatch) await this.checkRun({ ...search, judge: checkExploredRun });
         return emptyExploration("");
       },
       simulate,
       fuzz,
-      outlast: (cluster, options) => simulate(...toSimulation(cluster, options)),
+      outlast: (cluster, options) => simulate(...toSimulation(cluster, options), floodsOfOutlast(options)),
       play: async (cluster, _, options) => {
         const scriptOptions = { network: "multiset", faults: unlimitedFaults, ...options } as const;
         const isAboutGoal = options?.eventually?.some(({ name }) => name === run.violation?.property);
@@ -215,7 +220,7 @@ class RunChecker {
       };
 
       const runToCheck = { choices: aliases?.toPlain.renameData(choices) ?? choices, judgesEnd: checksFinalState };
-      const verdict = await judgePastBursts(testCase, this.run, cluster, (judged) =>
+      const verdict = await judgePastBursts(search, this.run, (judged) =>
         judge(judged, { ...checkOptions, executor }, runToCheck),
       );
       if (verdict === undefined) return;
@@ -231,21 +236,31 @@ class RunChecker {
   }
 }
 
-/** A run may exceed the cap on messages on its way to another violation, and a burst is none. */
+/**
+ * A run may exceed the cap on messages on its way to another violation, and a burst is none. A run that was recorded
+ * at the first sign of a flood exceeds no cap, so only its continuation can tell.
+ */
 async function judgePastBursts(
-  testCase: TestCase,
+  search: Pick<CandidateSearch<SearchProperties>, "testCase" | "cluster" | "floods">,
   run: RecordedRun,
-  cluster: Cluster,
   judge: (cluster: Cluster) => Promise<RunVerdict | undefined>,
 ): Promise<RunVerdict | undefined> {
+  const { testCase, cluster, floods } = search;
   const verdict = await judge(cluster);
+  const isFlood = async (stop: TraceViolation) => {
+    const executor = await openTarget(testCase, cluster);
+    const suspect = { cluster, executor, network: run.network, choices: run.choices.slice(0, stop.step + 1) };
+    const code = await platform().load(testCase);
+    return (await confirmFlood(suspect, stop, floods, code).finally(() => executor.close())) !== undefined;
+  };
+
+  const { violation } = run;
+  if (verdict === "holds" && violation?.property === floodSuspicion.rule)
+    return (await isFlood(violation)) ? violation : verdict;
+
   const raised = raiseCap(cluster);
   if (typeof verdict !== "object" || !exceedsBound(testCase, verdict) || !raised) return verdict;
-
-  const executor = await openTarget(testCase, cluster);
-  const choices = run.choices.slice(0, verdict.step + 1);
-  const isFlood = await endsInFlood(cluster, executor, { ...run, choices }).finally(() => executor.close());
-  return isFlood ? verdict : judgePastBursts(testCase, run, raised, judge);
+  return (await isFlood(verdict)) ? verdict : judgePastBursts({ ...search, cluster: raised }, run, judge);
 }
 
 function seedOf({ choices }: RecordedRun): number {
@@ -273,6 +288,7 @@ interface SearchProperties {
 interface CandidateSearch<O> {
   readonly testCase: TestCase;
   readonly cluster: Cluster;
+  readonly floods?: FloodPolicy;
   readonly options: O;
   /** The names of further properties that concern the end of a run. */
   readonly endProperties: readonly string[];

@@ -157,12 +157,14 @@ function isComplete({ result }: Search): boolean {
 }
 
 /** Lists the checks that couldn't be completed. One that several searches report is listed only once. */
-function collectUnchecked({ searches, unexceededCounts }: SearchLog): Unchecked[] {
+function collectUnchecked({ searches, unexceededCounts, code }: SearchLog): Unchecked[] {
   const gaps = searches.flatMap(({ result }) => (result as Partial<Simulation>).unchecked ?? []);
   // These are numbers in the code, such as a batch size, that some workload was too small to exceed.
   if (unexceededCounts.length > 0) gaps.push({ code: "size-not-exceeded", count: Math.min(...unexceededCounts) });
 
-  return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()];
+  const locate = (count: number) => code?.countSites?.find((site) => site.count === count)?.location;
+  const located = gaps.map((gap) => ("count" in gap ? { ...gap, location: locate(gap.count) } : gap));
+  return [...new Map(located.map((gap) => [JSON.stringify(gap), gap])).values()];
 }
 
 /**

@@ -19,11 +19,18 @@ export function describeUnchecked(gap: Unchecked): string {
     case "runs-skipped":
       return `the code takes so many events that the checker's budget ran out, with ${formatCount(gap.skipped)} of its random runs unfinished.`;
     case "size-not-exceeded":
-      return `the number ${formatCount(gap.count)} in the code may be a limit, and some workloads were too small to exceed it.`;
+      return `${describeLimit(gap)}, and some workloads were too small to exceed it.`;
     case "count-not-exceeded":
-      return (
-        `${gap.skipped} of ${gap.planned} long faults stopped short of ${formatCount(gap.count)} retries, ` +
-        "which the constants in the code suggest as a limit."
-      );
+      return `${describeLimit(gap)}, and ${gap.skipped} of ${gap.planned} long faults were too short to exceed it.`;
   }
+}
+
+function describeLimit({
+  count,
+  location,
+}: {
+  readonly count: number;
+  readonly location?: string | undefined;
+}): string {
+  return `the number ${formatCount(count)} ${location ? `(${location})` : "in the code"} may be a limit`;
 }

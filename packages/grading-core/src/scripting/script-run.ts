@@ -16,8 +16,8 @@ import {
 } from "@workbook/harness";
 import { canHappen, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import * as z from "zod";
+import { findDeferredWork } from "../floods/drain.ts";
 import { sum } from "../numbers.ts";
-import { findDeferredWork } from "../searches/floods.ts";
 
 /** The node events whose only argument is the node's name. Nodes start automatically. */
 const { start: _, crash: __, ...otherEvents } = nodeEvents;

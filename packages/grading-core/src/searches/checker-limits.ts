@@ -3,6 +3,7 @@
  * replaying a log that the grader has made very long. Such a run ends without a verdict.
  */
 import type { Cluster } from "@workbook/harness";
+import { maxBurst } from "../floods/drain.ts";
 import { platform } from "../platform.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 
@@ -15,23 +16,23 @@ export function isCheckerLimit(failure: { readonly property: string } | undefine
   return failure !== undefined && checkerLimits.includes(failure.property);
 }
 
-/**
- * Returns whether a run has only exceeded a cap on messages in flight that is a bound and no rule. In a learner's own
- * test, the cap is always a rule.
- */
-export function exceedsBound(testCase: TestCase, failure: { readonly property: string } | undefined): boolean {
+/** Returns whether the cap on messages in flight only bounds the searches. Otherwise exceeding it fails the code. */
+export function allowsBursts(testCase: TestCase): boolean {
   const isGraded = testCase.options.points > 0;
-  return failure?.property === capRule && isGraded && platform().searchDefaults?.(testCase).excusesBursts === true;
+  return isGraded && platform().searchDefaults?.(testCase).excusesBursts === true;
 }
 
-/** A burst of more messages than this counts as a flood. */
-const maxBurst = 10_000;
+/** Returns whether a run has only exceeded a cap that bounds the searches. */
+export function exceedsBound(testCase: TestCase, failure: { readonly property: string } | undefined): boolean {
+  return failure?.property === capRule && allowsBursts(testCase);
+}
 
-/**
- * The same cluster with room for a larger burst, unless it has room for any. The cap rises in stages, because a flood
- * that gets far is slow to search and to shrink.
- */
+/** After a burst, a search gets this many times the room. A flood that gets far is slow to search and to shrink. */
+export const burstFactor = 8;
+
+/** The same cluster with room for a larger burst, unless it has room for any. */
 export function raiseCap(cluster: Cluster): Cluster | undefined {
   const { inFlightCap } = cluster;
-  return inFlightCap < maxBurst ? { ...cluster, inFlightCap: Math.min(8 * inFlightCap, maxBurst) } : undefined;
+  if (inFlightCap >= maxBurst) return undefined;
+  return { ...cluster, inFlightCap: Math.min(burstFactor * inFlightCap, maxBurst) };
 }

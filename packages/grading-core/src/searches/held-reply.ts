@@ -4,6 +4,7 @@
  * may as well be a heartbeat, which would hold up every timeout forever. So the report names the timer instead.
  */
 import { type Choice, type Trace, type TraceStep, timerKey } from "@workbook/harness";
+import { isProvided } from "@workbook/harness/internal";
 import { formatCount } from "../numbers.ts";
 
 /** A timer is only a pause if the timeout that overtakes it is at least this many times as long. */
@@ -18,15 +19,21 @@ interface RunningTimer {
   readonly holdsBack: boolean;
 }
 
-/** A note on the first timeout that fires for free while a much shorter timer holds a reply back, if there is one. */
-export function describeHeldReply({ steps }: Trace): string | undefined {
+/**
+ * A note on the first timeout that fires for free while a much shorter timer holds a reply back, if there is one. The
+ * timers of provided nodes don't count, since the learner can't change them.
+ *
+ * @param trace has the labels that say which nodes are provided
+ */
+export function describeHeldReply(trace: Trace): string | undefined {
+  const isPause = ({ node, ms, holdsBack }: RunningTimer) => holdsBack && ms > 0 && !isProvided(trace, node);
+
   let running: RunningTimer[] = [];
-  for (const step of steps) {
+  for (const step of trace.steps) {
     const { choice, node, effects } = step;
     const fired = running.find((timer) => timer.node === node && timer.key === findFiredKey(choice));
     const isFree = "early" in choice && !choice.early && choice.at === undefined;
-    const pause =
-      fired && isFree && running.find(({ ms, holdsBack }) => holdsBack && ms > 0 && minRatio * ms <= fired.ms);
+    const pause = fired && isFree && running.find((timer) => isPause(timer) && minRatio * timer.ms <= fired.ms);
     if (pause)
       return (
         `${pause.node}'s ${describeTimer(pause)} was still holding back its next messages when ${fired.node}'s ` +

@@ -4,13 +4,15 @@
  * the result.
  */
 import { type Cluster, canonical, type SearchResult } from "@workbook/harness";
-import { itemAt } from "@workbook/harness/internal";
+import { firstOf, itemAt } from "@workbook/harness/internal";
+import { confirmFlood, reportFlood } from "../floods/confirm-flood.ts";
+import type { FloodPolicy } from "../floods/policies.ts";
+import { floodSuspicion, watchForFloods } from "../floods/rounds.ts";
 import type { NodeAliases } from "../migrations/renamed-nodes.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 import { describeTarget } from "../settings.ts";
-import { exceedsBound, raiseCap } from "./checker-limits.ts";
-import { endsInFlood, floodNote } from "./floods.ts";
+import { allowsBursts, burstFactor, exceedsBound, raiseCap } from "./checker-limits.ts";
 import type { Search, SearchLog } from "./search-log.ts";
 import { withStepCache } from "./step-cache.ts";
 
@@ -39,6 +41,8 @@ interface SearchPlan<R extends SearchResult> {
   readonly scope: Search["scope"];
   /** The result to return if the search is skipped. */
   readonly ifSkipped: R;
+  /** Left out if the search only follows a script, or has no faults or timeouts that could drive a flood. */
+  readonly floods?: FloodPolicy;
   /** Finds the cluster in which the violation occurred. By default, a result belongs to the first cluster. */
   readonly brokenIn?: (result: R) => Cluster | undefined;
   /**
@@ -68,6 +72,7 @@ export async function runSearch<R extends SearchResult>(context: SearchContext, 
   const isSmokeRunOver = graded.depth === "smoke" && (log.executions >= smokeLimits.executions || log.todos.length > 0);
   if (isSmokeRunOver) return ifSkipped;
 
+  log.code = await platform().load(testCase);
   const executors = await Promise.all(clusters.map((cluster) => openTarget(testCase, cluster)));
   const startMs = performance.now();
   try {
@@ -87,10 +92,9 @@ export async function runSearch<R extends SearchResult>(context: SearchContext, 
 /**
  * Runs the plan's search, and repeats it for as long as its only complaint is a harmless burst of messages.
  *
- * A cluster caps the number of messages in flight, to catch code that never stops sending. But correct code can exceed
- * the cap too, for example by resending a long backlog at once. So we replay the run with a higher cap and see how it
- * goes on. If the messages never drain, it's a *flood*, and the violation stands. Otherwise it was a *burst*, and the
- * search starts over with the higher cap.
+ * A search stops at too many messages in flight, and at the first sign of a flood. But correct code can get there too,
+ * for example by resending a long backlog at once. So we continue that run and see how it goes on. If it's a *flood*,
+ * the violation stands. Otherwise it was a *burst*, and the search starts over with more room.
  */
 async function searchPastBursts<R extends SearchResult>(
   context: SearchContext,
@@ -98,27 +102,34 @@ async function searchPastBursts<R extends SearchResult>(
   executors: readonly TargetExecutor[],
   clusters = plan.clusters,
 ): Promise<R> {
-  const { testCase, log } = context;
-  const { search, brokenIn } = plan;
+  const { testCase, log, signal } = context;
+  const { search, brokenIn, floods } = plan;
+  // In an instructor's exercise and in a learner's own test, the cap is a rule, and the only one.
+  if (!allowsBursts(testCase)) return search(executors, clusters);
 
+  const watch = (executor: TargetExecutor) =>
+    floods ? watchForFloods(executor, floods.sign, log.floodTolerance[floods.sign]) : executor;
   const startWork = log.budget.searched;
-  const result = await search(executors, clusters);
-  const { violation } = result;
-  // Only a violation of the cap is in doubt, and only in an exercise that allows bursts.
-  const mayBeBurst = violation !== undefined && exceedsBound(testCase, violation);
-  if (!mayBeBurst) return result;
+  const result = await search(executors.map(watch), clusters);
 
-  // The violation also stands if we can't raise the cap: either it's at its maximum, or the run belongs to none of
-  // these clusters, as happens with the `examine` tool.
-  const index = clusters.indexOf(brokenIn?.(result) ?? clusters[0]!);
-  const brokenCluster = clusters[index];
-  const roomierCluster = brokenCluster && raiseCap(brokenCluster);
+  const { violation } = result;
+  const hasShownSign = floods !== undefined && violation?.property === floodSuspicion.rule;
+  if (!violation || !(hasShownSign || exceedsBound(testCase, violation))) return result;
+
+  // With the `examine` tool, the run may belong to none of these clusters.
+  const index = clusters.indexOf(brokenIn?.(result) ?? firstOf(clusters));
+  const cluster = clusters[index];
+  if (!cluster) return result;
+
+  const { choices, trace } = violation;
+  const suspect = { cluster, executor: itemAt(executors, index), network: trace.network, choices, signal };
+  const flood = await confirmFlood(suspect, violation, floods, await platform().load(testCase));
+  if (flood) return reportFlood(result, violation, flood);
+
+  const roomierCluster = hasShownSign ? cluster : raiseCap(cluster);
   if (!roomierCluster) return result;
 
-  const run = { network: violation.trace.network, choices: violation.choices };
-  const isFlood = await endsInFlood(roomierCluster, itemAt(executors, index), run);
-  if (isFlood) return { ...result, notes: [...result.notes, floodNote] };
-
+  if (hasShownSign) log.floodTolerance[floods.sign] *= burstFactor;
   log.budget.wasted += log.budget.searched - startWork;
   return searchPastBursts(context, plan, executors, clusters.with(index, roomierCluster));
 }

@@ -1,6 +1,8 @@
 /** The searches of one requirement so far, with the failed one and the `todo`s that they reached. */
 import type { Cluster, Conditions, Property, SearchResult } from "@workbook/harness";
+import type { FloodSign } from "../floods/rounds.ts";
 import { sum } from "../numbers.ts";
+import type { TargetCode } from "../platform.ts";
 import { Widening } from "../unbounded/widening.ts";
 import type { SearchScope } from "./search-scope.ts";
 import { WorkBudget } from "./work-budget.ts";
@@ -22,6 +24,10 @@ export class SearchLog {
   readonly budget = new WorkBudget();
   /** What the searches so far have learned about values that grow. */
   readonly widening = new Widening(this.budget);
+  /** Multiplies what the searches allow before they suspect a flood. It rises with each false alarm. */
+  readonly floodTolerance: Record<FloodSign, number> = { growth: 1, copies: 1 };
+  /** The code that is searched, once it has been loaded. */
+  code: TargetCode | undefined;
   /** The number of states that the current search has found so far. */
   currentStates = 0;
   /** True if a search has frozen the time from which the code computes a delay. */

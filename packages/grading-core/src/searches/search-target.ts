@@ -22,6 +22,7 @@ import { type Cluster, none } from "@workbook/harness";
 import { describeCrashLoss, firstOf, isAllowed, itemAt } from "@workbook/harness/internal";
 import { type SimulateOptions, type Simulation, seedsOf, simulate, simulationSetting } from "@workbook/simulator";
 import { noFaults } from "@workbook/simulator/internal";
+import { floodsOfExploration, floodsOfSimulation } from "../floods/policies.ts";
 import { renamedSuffix } from "../migrations/renamed-nodes.ts";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetCode, type TargetExecutor } from "../platform.ts";
@@ -56,12 +57,13 @@ export async function exploreTarget(
 
   const search = async (executors: readonly TargetExecutor[], searched: readonly Cluster[]) => {
     const request = { cluster: firstOf(searched), statedCluster: cluster, spec: options, executor: firstOf(executors) };
-    return noteHeldReply(await exploreOrTest(context, request));
+    return noteHeldReply(await exploreOrTest(context, request), await platform().load(testCase));
   };
 
   const scope = scopeOfExploration(options, describeCrashLoss(options));
   const ifSkipped = emptyExploration(setting);
-  const plan = { clusters: [cluster], setting, conditions: options, scope, ifSkipped, search };
+  const floods = floodsOfExploration(options);
+  const plan = { clusters: [cluster], setting, conditions: options, scope, ifSkipped, floods, search };
   const result = await runSearch(context, plan);
   return hitSmokeLimit(testCase, result) ? ifSkipped : result;
 }
@@ -69,8 +71,8 @@ export async function exploreTarget(
 /**
  * Adds a note to a counterexample in which a long timeout fires during a short pause, which looks like a lost reply.
  */
-function noteHeldReply(result: Exploration): Exploration {
-  const note = result.violation && describeHeldReply(result.violation.trace);
+function noteHeldReply(result: Exploration, { labels }: TargetCode): Exploration {
+  const note = result.violation && describeHeldReply({ ...(labels && { labels }), ...result.violation.trace });
   return note ? { ...result, notes: [note, ...result.notes] } : result;
 }
 
@@ -299,7 +301,9 @@ export async function simulateTarget(
   const conditions = { ...options, network: "multiset" } as const;
   const scope = scopeOfSimulation(options);
   const ifSkipped = emptySimulation(setting);
-  const result = await runSearch(context, { clusters: [cluster], setting, conditions, scope, ifSkipped, search });
+  const floods = floodsOfSimulation(options);
+  const plan = { clusters: [cluster], setting, conditions, scope, ifSkipped, floods, search };
+  const result = await runSearch(context, plan);
   if (result.violation) return result;
 
   // With fewer seeds, an unreached goal proves nothing: a skipped run might reach it.

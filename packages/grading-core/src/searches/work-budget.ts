@@ -16,6 +16,8 @@ import type { SimulationOptions } from "./search-options.ts";
 const workPerStep = 20;
 /** That covers printing a state of the usual length. Each further `perUnit` characters cost a unit. */
 const stateLength = { usual: 1_000, perUnit: 50 };
+/** A node can crash after each effect of a step, so the work for a step with many grows with their square. */
+const effectCount = { usual: 30, pairsPerUnit: 10 };
 
 /** The total work for a requirement's searches, unless one of them sets a higher bound on its states. */
 const searchWork = 1_200_000;
@@ -29,9 +31,10 @@ const executionsForReduction = 10_000;
 /**
  * The searches that follow up on another one, and the size of their budgets: see `witness-search.ts`,
  * `sleepless-search.ts`, `few-timeouts-search.ts` and `countdown-search.ts`.
- * A deeper search gets little, because most unfinished code has one.
+ * Each multiplies the budget that it follows up on. A deeper search gets little, because most unfinished code has one,
+ * and the search with polls follows that.
  */
-const sideScales = { witnesses: 1, sleepless: 1, fewTimeouts: 1, countdowns: 1, deeper: 0.1, polls: 0.1 };
+const sideScales = { witnesses: 1, sleepless: 1, fewTimeouts: 1, countdowns: 1, deeper: 0.1, polls: 1 };
 type SideSearch = keyof typeof sideScales;
 
 /** One per requirement, so that the order of requirements doesn't matter. */
@@ -50,7 +53,8 @@ export class WorkBudget {
 
   /** The separate budget that all of the requirement's searches of this kind share. */
   for(kind: SideSearch): WorkBudget {
-    const budget = this.sideBudgets.get(kind) ?? Object.assign(new WorkBudget(), { scale: sideScales[kind] });
+    const scale = this.scale * sideScales[kind];
+    const budget = this.sideBudgets.get(kind) ?? Object.assign(new WorkBudget(), { scale });
     this.sideBudgets.set(kind, budget);
     return budget;
   }
@@ -164,9 +168,10 @@ export class MeteredExecutor implements Executor {
     }
 
     const results = await this.executor.execute(requests);
-    for (const { fields, waiting, identity = waiting ?? "" } of results) {
+    for (const { effects, fields, waiting, identity = waiting ?? "" } of results) {
       const excess = Math.max(0, fields.length + identity.length - stateLength.usual);
-      this.budget.searched += Math.floor(excess / stateLength.perUnit);
+      const excessEffects = Math.max(0, effects.length - effectCount.usual);
+      this.budget.searched += Math.floor(excess / stateLength.perUnit + excessEffects ** 2 / effectCount.pairsPerUnit);
     }
     return results;
   }

@@ -15,7 +15,7 @@ import { platform, type TargetCode, type TargetExecutor } from "../platform.ts";
 import { isCheckerLimit } from "../searches/checker-limits.ts";
 import type { Search } from "../searches/search-log.ts";
 import type { WorkBudget } from "../searches/work-budget.ts";
-import type { Growth } from "./growth.ts";
+import { findMultiplier, type Growth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
 import { findWitness } from "./witness-search.ts";
 
@@ -118,14 +118,19 @@ function describeUnchecked(goals: readonly string[]): string {
  * value and a limit, since the runs can miss a limit.
  */
 function describePass(
-  { growth, hasPiledUp, code }: UnfinishedSearch,
+  { growth, history, hasPiledUp, code }: UnfinishedSearch,
   { mayReassure }: { mayReassure: boolean },
 ): string {
   const { limitChecks = [], slips = [] } = code;
   const passed = "passed with full points";
   const isSuspicious = slips.length > 0 || hasPiledUp || growth?.isSuspicious;
   const isFine = isSuspicious || !mayReassure ? passed : `${passed}, and you don't need to change anything`;
-  if (!growth) return `${isFine}: the search was just too large to finish.`;
+  if (!growth) {
+    const multiplier = history && findMultiplier(history, code);
+    return multiplier
+      ? `${isFine}; the search didn't finish, and ${multiplier}.`
+      : `${isFine}: the search was just too large to finish.`;
+  }
 
   if (growth.check) {
     const { limit, location } = growth.check;

@@ -78,10 +78,32 @@ export function findGrowth(
   code: Code,
   origin: keyof typeof minValues = "searched",
 ): Growth | undefined {
-  const { steps, node } = history;
-  const provided = code.labels?.provided ?? [];
-  const isProvided = provided.includes(node) || provided.includes(readClassName(steps.at(-1)?.fields ?? ""));
-  return isProvided ? undefined : (findPiledSleeps(history, code) ?? findChangingPart(history, code, origin));
+  return isProvided(history, code)
+    ? undefined
+    : (findPiledSleeps(history, code) ?? findChangingPart(history, code, origin));
+}
+
+/** What else multiplies a node's states, if nothing grows without limit. It's a clause, like the `cause` of a growth. */
+export function findMultiplier(history: LongHistory, code: Code): string | undefined {
+  const { node, steps } = history;
+  const { fields = "", draws = 0 } = steps.at(-1) ?? {};
+  if (isProvided(history, code)) return undefined;
+
+  const drawSite = draws > 1 && code.changes({ className: readClassName(fields), method: "random" });
+  if (drawSite) return `${node} keeps calling ctx.random() (${drawSite}), and each number leads to a new state`;
+
+  const changingParts = listChanges(steps).filter((changes) => isInOwnCode(changes) && lastOf(changes).name !== "");
+  const counters = changingParts.filter((changes) => lastOf(changes).measure === "number");
+  const [counter] = sortPlainestFirst(
+    counters.filter((changes) => countDistinct(changes) >= minValues.pumped),
+    code,
+  );
+  return counter && describeChanges(counter, history, code);
+}
+
+function isProvided({ node, steps }: LongHistory, { labels }: Code): boolean {
+  const provided = labels?.provided ?? [];
+  return provided.includes(node) || provided.includes(readClassName(steps.at(-1)?.fields ?? ""));
 }
 
 function findPiledSleeps({ node, steps }: LongHistory, code: Code): Growth | undefined {

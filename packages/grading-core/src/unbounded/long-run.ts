@@ -26,7 +26,7 @@ import {
 } from "@workbook/harness/internal";
 import { Rng } from "@workbook/simulator";
 import { PropertyChecker } from "@workbook/simulator/internal";
-import { keepsSending } from "../searches/floods.ts";
+import { keepsSending } from "../floods/drain.ts";
 import { RandomWalk } from "./random-walk.ts";
 
 /** The conditions and properties of the unfinished search. */

@@ -3,6 +3,7 @@
  * again and again, or each of its retries times out. If its effects repeat and its state doesn't, what differs is a
  * journal, a metric or a backoff's counter.
  */
+import { isHugeStep } from "@workbook/explorer/internal";
 import {
   canonical,
   type Effect,
@@ -97,9 +98,9 @@ function nameOf(event: Input | Effect): string {
   return typeof type === "string" ? `${event.kind} ${type}` : event.kind;
 }
 
-/** False for a step that failed, or after which only the history identifies the node's state. */
-function isComparable({ mergeable, waiting, failure, todo }: StepResult): boolean {
-  return (mergeable || waiting !== undefined) && !failure && todo === undefined;
+/** False for a step that failed, that no search goes past, or after which only the history identifies the state. */
+function isComparable({ mergeable, waiting, failure, todo, effects }: StepResult): boolean {
+  return (mergeable || waiting !== undefined) && !failure && todo === undefined && !isHugeStep(effects);
 }
 
 /**

@@ -9,7 +9,7 @@ export const guarantees: Readonly<Record<string, string>> = {
   "repeats only after waiting": "The customer resends an order only after waiting in vain for its receipt.",
 
   // Any protocol.
-  "never stops sending": "No node keeps sending messages without end.",
+  "never stops sending": "No node floods the network with ever more messages.",
 
   // The rules of the simulated world.
   "handler-threw": "A handler doesn't throw.",
@@ -23,7 +23,7 @@ export const guarantees: Readonly<Record<string, string>> = {
   "endless-loop": "Every handler returns.",
   "never-settles": "Whatever a handler awaits eventually settles.",
   nondeterminism: "The same events always lead a node to do the same things.",
-  "never-stops-sending": "No node keeps sending messages without end.",
+  "never-stops-sending": "No node floods the network with ever more messages.",
   "outside-handler": "A node uses its context only while one of its handlers runs.",
 
   // Atomic commit.

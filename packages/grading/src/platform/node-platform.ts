@@ -80,6 +80,7 @@ async function load(target: TargetRef): Promise<TargetCode> {
     durations: bundle.limits?.durations,
     // Where the code compares a growing value with a limit.
     limitChecks: bundle.limitChecks,
+    countSites: bundle.countSites,
     // How diagrams label its runs.
     labels: bundle.labels,
     // Likely oversights, such as a missing `await`.

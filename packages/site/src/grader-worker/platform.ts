@@ -47,6 +47,7 @@ function toTargetCode(submission: BundleResult): TargetCode {
     capacities: bundle.limits?.capacities,
     durations: bundle.limits?.durations,
     limitChecks: bundle.limitChecks,
+    countSites: bundle.countSites,
     labels: bundle.labels,
     slips: bundle.slips,
     changes: (part) => findWriteSite(bundle, part),
