@@ -11,6 +11,7 @@ import {
   type Goal,
   type Monitor,
   type NodeId,
+  type Observed,
 } from "@workbook/harness";
 import {
   is,
@@ -80,6 +81,11 @@ interface Knowledge {
   readonly remembering: readonly NodeId[];
   /** Nodes that have sent a Yes. */
   readonly votedYes: readonly NodeId[];
+  /**
+   * Undecided nodes that have been asked to prepare, and haven't sent their vote yet. Each may be holding back a Yes, as
+   * in group commit. Its log doesn't tell, because it may keep the vote in memory until it flushes.
+   */
+  readonly voting: readonly NodeId[];
   /** Nodes that may have voted Yes, and have received the decision but not forced it, so a crash would erase it. */
   readonly forgetful: readonly NodeId[];
   /** Nodes that have decided, and have not forgotten it. */
@@ -89,32 +95,52 @@ interface Knowledge {
 const knowledge: Monitor<Knowledge> = {
   name: "knowledge",
   watches: ["start", "restart", "crash", "stable", "compact", "deliver", "send", "decide"],
-  initial: () => ({ up: [], recovered: [], remembering: [], votedYes: [], forgetful: [], decided: [] }),
+  initial: () => ({ up: [], recovered: [], remembering: [], votedYes: [], voting: [], forgetful: [], decided: [] }),
   observe: (state, event) => {
     const { kind, node } = event;
     if (kind === "start") return { ...state, up: withMember(state.up, node) };
     if (kind === "restart")
       return { ...state, up: withMember(state.up, node), recovered: withMember(state.recovered, node) };
     if (kind === "crash") return afterCrash(state, node);
-    if (leavesStableRecord(event))
-      return {
-        ...state,
-        remembering: withMember(state.remembering, node),
-        forgetful: withoutMember(state.forgetful, node),
-      };
-    if (kind === "decide") return { ...state, decided: withMember(state.decided, node) };
-    if (kind === "send" && is(event.message, { type: "vote", vote: "yes" }))
-      return { ...state, votedYes: withMember(state.votedYes, node) };
-    const isNews = kind === "deliver" && is(event.message, { type: "decision" }) && !state.decided.includes(node);
-    // A node that has forced its vote is bound by it, even if it crashed before sending its Yes.
-    const isBound = state.votedYes.includes(node) || state.remembering.includes(node);
-    return isNews && isBound ? { ...state, forgetful: withMember(state.forgetful, node) } : state;
+    if (leavesStableRecord(event)) return afterStableRecord(state, node);
+    if (kind === "decide")
+      return { ...state, voting: withoutMember(state.voting, node), decided: withMember(state.decided, node) };
+    if (kind === "send" && is(event.message, { type: "vote" })) {
+      const votedYes = is(event.message, { vote: "yes" }) ? withMember(state.votedYes, node) : state.votedYes;
+      return { ...state, votedYes, voting: withoutMember(state.voting, node) };
+    }
+    return kind === "deliver" ? afterDelivery(state, event) : state;
   },
 };
 
+function afterDelivery(state: Knowledge, { node, message }: Extract<Observed, { kind: "deliver" }>): Knowledge {
+  if (state.decided.includes(node)) return state;
+
+  const hasVotedYes = state.votedYes.includes(node);
+  if (is(message, { type: "prepare" }) && !hasVotedYes) return { ...state, voting: withMember(state.voting, node) };
+
+  // A vote that survives a crash binds its node, even if the Yes was never sent.
+  const mayBeBound = hasVotedYes || state.remembering.includes(node) || state.voting.includes(node);
+  const mayForget = is(message, { type: "decision" }) && mayBeBound;
+  return mayForget ? { ...state, forgetful: withMember(state.forgetful, node) } : state;
+}
+
+function afterStableRecord(state: Knowledge, node: NodeId): Knowledge {
+  // A vote that was held back can reach stable storage after the decision has arrived, and isn't a record of it.
+  const mayBeVote = !state.remembering.includes(node) && !state.votedYes.includes(node);
+  const forgetful = mayBeVote ? state.forgetful : withoutMember(state.forgetful, node);
+  return { ...state, remembering: withMember(state.remembering, node), forgetful };
+}
+
 function afterCrash(state: Knowledge, node: NodeId): Knowledge {
   const decided = state.forgetful.includes(node) ? withoutMember(state.decided, node) : state.decided;
-  return { ...state, up: withoutMember(state.up, node), forgetful: withoutMember(state.forgetful, node), decided };
+  return {
+    ...state,
+    up: withoutMember(state.up, node),
+    voting: withoutMember(state.voting, node),
+    forgetful: withoutMember(state.forgetful, node),
+    decided,
+  };
 }
 
 /**
@@ -126,25 +152,32 @@ function isInDoubt({ decided, votedYes, recovered, remembering }: Knowledge, id:
   return votedYes.includes(id) || (recovered.includes(id) && remembering.includes(id));
 }
 
+/** A node that holds back its Yes may wait as if it were in doubt, although it's still free to abort. */
+function mayWait(state: Knowledge, id: NodeId): boolean {
+  return isInDoubt(state, id) || state.voting.includes(id);
+}
+
 /**
- * Every node that is up is a participant in doubt, so no node could answer an inquiry.
+ * Every node that is up is a participant in doubt, so no node could answer an inquiry. A participant counts as in doubt
+ * from the arrival of `prepare` until it votes No or decides, because it may be holding back a Yes.
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param participants the nodes that vote, and so can be in doubt
  */
 export function nobodyCanAnswer(kind: MakeGoal<Knowledge>, participants: readonly NodeId[]): Goal {
-  return kind("a state in which every node that is up is in doubt", knowledge, allInDoubt(participants));
+  return kind("a state in which every node that is up is in doubt", knowledge, everyNodeUp(participants, mayWait));
 }
 
 /**
  * Either every node that is up knows the decision, or all of them are in doubt. As an `eventually`, this is what
- * cooperative termination guarantees.
+ * cooperative termination guarantees. A Yes that is held back doesn't count here, so its participant has to send it in the
+ * end, or else decide.
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param participants the nodes that vote, and so can be in doubt
  */
 export function everybodyLearnsIfOneCanAnswer(kind: MakeGoal<Knowledge>, participants: readonly NodeId[]): Goal {
-  const isStuck = allInDoubt(participants);
+  const isStuck = everyNodeUp(participants, isInDoubt);
   const listUninformed = ({ up, decided }: Knowledge) => up.filter((id) => !decided.includes(id));
   return makeDiagnosedGoal(
     kind,
@@ -162,8 +195,9 @@ export function everybodyLearnsIfOneCanAnswer(kind: MakeGoal<Knowledge>, partici
   );
 }
 
-function allInDoubt(participants: readonly NodeId[]): (state: Knowledge) => boolean {
-  return (state) => state.up.length > 0 && state.up.every((id) => participants.includes(id) && isInDoubt(state, id));
+/** Some node is up, and each such node is a participant that passes the test. */
+function everyNodeUp(participants: readonly NodeId[], test: typeof isInDoubt): (state: Knowledge) => boolean {
+  return (state) => state.up.length > 0 && state.up.every((id) => participants.includes(id) && test(state, id));
 }
 
 interface Inquiries {

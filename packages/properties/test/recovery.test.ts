@@ -292,6 +292,61 @@ describe("if only participants that voted Yes are up", () => {
   });
 });
 
+describe("a participant that holds back its Yes", () => {
+  const stuck = nobodyCanAnswer(sometimes, ["p1", "p2"]);
+  const settled = everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"]);
+
+  const write: Observed = { kind: "write", node: "p1", record: "r" };
+  const prepare = deliver("p1", "coordinator", { type: "prepare" });
+  const told = [deliver("p1", "coordinator", { type: "decision", decision: "abort" }), decide("p1", "abort")];
+  const back = [crash("p1"), restart("p1")];
+  const unasked = [...up(...nodes), vote("p2", "yes"), crash("coordinator")];
+  const asked = [...unasked, prepare];
+
+  describe.each([
+    { stage: "only in memory", logging: [] },
+    { stage: "written", logging: [write] },
+    { stage: "forced", logging: [write, stable("p1")] },
+  ])("with the vote $stage", ({ logging }) => {
+    const holding = [...asked, ...logging];
+
+    it("may wait, as if in doubt", () => {
+      expect(reaches(stuck, nodes, holding)).toBe(true);
+    });
+
+    it("may still abort until the Yes is sent", () => {
+      const aborted = [...holding, decide("p1", "abort")];
+      expect(violationOf(noDecisionInDoubt, nodes, aborted)).toBeUndefined();
+      expect(reaches(stuck, nodes, aborted)).toBe(false);
+
+      const tooLate = [...holding, vote("p1", "yes"), decide("p1", "abort")];
+      expect(violationOf(noDecisionInDoubt, nodes, tooLate)).toMatch(/^p1 decided unilaterally/);
+    });
+
+    it("must send the Yes or decide in the end", () => {
+      expect(reaches(settled, nodes, holding)).toBe(false);
+      expect(reaches(settled, nodes, [...holding, vote("p1", "yes")])).toBe(true);
+    });
+  });
+
+  it.each([
+    { reason: "hasn't been asked to prepare", events: unasked },
+    { reason: "has voted No", events: [...asked, vote("p1", "no")] },
+    { reason: "has lost the vote in a crash", events: [...asked, write, ...back] },
+  ])("isn't to be confused with one that $reason", ({ events }) => {
+    expect(reaches(stuck, nodes, events)).toBe(false);
+  });
+
+  it("is in doubt after a crash that keeps its vote and erases the decision", () => {
+    expect(reaches(settled, nodes, [...asked, write, ...told, write, stable("p1"), ...back])).toBe(true);
+  });
+
+  it("still knows the decision after a crash that keeps both records", () => {
+    const logged = [...asked, write, ...told, write, stable("p1"), stable("p1")];
+    expect(reaches(settled, nodes, [...logged, ...back])).toBe(false);
+  });
+});
+
 describe("the size of a log", () => {
   const record = (node: string): Observed => ({ kind: "stable", node, record: "r" });
 
