@@ -3,8 +3,25 @@
  * forget the transaction, and finally stops sending. These properties apply only where an exercise fixes the messages
  * `decision`, `ack` and `inquiry`, and the record `end`.
  */
-import { type Always, always, eventually, type Goal, type Monitor, type NodeId, type Plain } from "@workbook/harness";
+import {
+  type Always,
+  always,
+  eventually,
+  type Goal,
+  type Monitor,
+  type NodeId,
+  type Observed,
+  type Plain,
+} from "@workbook/harness";
 import { is, type MakeGoal, makeDiagnosedGoal, withMember, withoutMember } from "./monitor-parts.ts";
+import { addOwed, dropOwedBy, isOwed, type OwedReplies, type Reply, settleOwed } from "./owed-replies.ts";
+
+type Delivery = Extract<Observed, { kind: "deliver" }>;
+type Send = Extract<Observed, { kind: "send" }>;
+
+function toReply({ node, to, message }: Send): Reply {
+  return { from: node, to, type: String(Object(message).type) };
+}
 
 // A coordinator retransmits its decision only until it is acknowledged, and never sends two different decisions.
 
@@ -120,40 +137,63 @@ interface EndRecordState {
   readonly ended: "no" | "unless it crashes" | "yes";
   /** True if the current step answers an inquiry. */
   readonly asked: boolean;
+  /** True from the coordinator's decision until its `end` record, or a crash. */
+  readonly isAnnouncing: boolean;
+  /** The answers that it may be holding back. An inquiry that arrives before the decision gets none. */
+  readonly owed: OwedReplies;
   /** The violation: what the coordinator did after its `end` record. */
   readonly needless?: string;
 }
 
 const createEndRecordMonitor = (coordinator: NodeId): Monitor<EndRecordState> => ({
   name: "duty",
-  watches: ["restart", "crash", "deliver", "timer", "write", "stable", "compact", "send", "decide"],
-  initial: () => ({ ended: "no", asked: false }),
+  watches: ["restart", "crash", "deliver", "timer", "wake", "write", "stable", "compact", "send", "decide"],
+  initial: () => ({ ended: "no", asked: false, isAnnouncing: false, owed: [] }),
   observe: (state, event) => {
     if (event.node !== coordinator) return state;
     switch (event.kind) {
       case "write":
-        return is(event.record, { type: "end" }) && state.ended === "no"
-          ? { ...state, ended: "unless it crashes" }
-          : state;
+        return isEnd(event.record) && state.ended === "no" ? withEnd(state, "unless it crashes") : state;
       case "stable":
-        return is(event.record, { type: "end" }) ? { ...state, ended: "yes" } : state;
+        return isEnd(event.record) ? withEnd(state, "yes") : state;
       case "compact":
-        return { ...state, ended: event.records.some((record) => is(record, { type: "end" })) ? "yes" : "no" };
+        return event.records.some(isEnd) ? withEnd(state, "yes") : { ...state, ended: "no" };
       case "crash":
-        return { ...state, ended: state.ended === "yes" ? "yes" : "no" };
+        return { ...state, ended: state.ended === "yes" ? "yes" : "no", isAnnouncing: false, owed: [] };
       case "deliver":
-        return { ...state, asked: is(event.message, { type: "inquiry" }) };
+        return is(event.message, { type: "inquiry" }) ? onInquiry(state, event) : { ...state, asked: false };
       case "decide":
-        return state.ended === "no" ? state : { ...state, needless: "decides again" };
+        return state.ended === "no" ? { ...state, isAnnouncing: true } : { ...state, needless: "decides again" };
       case "send":
-        return state.ended === "no" || state.asked || !is(event.message, { type: "decision" })
-          ? state
-          : { ...state, needless: `sends a decision to ${event.to}, which has not asked` };
+        return is(event.message, { type: "decision" }) ? onDecisionSent(state, event) : state;
       default:
         return { ...state, asked: false };
     }
   },
 });
+
+function isEnd(record: Plain): boolean {
+  return is(record, { type: "end" });
+}
+
+function withEnd(state: EndRecordState, ended: EndRecordState["ended"]): EndRecordState {
+  return { ...state, ended, isAnnouncing: false };
+}
+
+function onInquiry(state: EndRecordState, { node, from }: Delivery): EndRecordState {
+  const canAnswer = state.isAnnouncing || state.ended !== "no";
+  const owed = canAnswer ? addOwed(state.owed, { from: node, to: from, type: "decision" }) : state.owed;
+  return { ...state, asked: true, owed };
+}
+
+function onDecisionSent(state: EndRecordState, event: Send): EndRecordState {
+  const mayBeRetransmission = state.ended === "no" && !state.asked;
+  if (mayBeRetransmission) return state;
+
+  const reply = toReply(event);
+  if (state.asked || isOwed(state.owed, reply)) return { ...state, owed: settleOwed(state.owed, reply) };
+  return { ...state, needless: `sends a decision to ${event.to}, which has not asked` };
+}
 
 const endRecordMonitors = new Map<NodeId, Monitor<EndRecordState>>();
 
@@ -165,7 +205,8 @@ function endRecordMonitor(coordinator: NodeId): Monitor<EndRecordState> {
 }
 
 /**
- * After its `end` record, a coordinator decides nothing, and sends a decision only in reply to an inquiry.
+ * After its `end` record, a coordinator decides nothing, and sends a decision only in reply to an inquiry. It may hold
+ * that reply back.
  *
  * @param coordinator the node whose log and messages are checked
  * @example In a requirement of exercise 02
@@ -224,6 +265,8 @@ interface Quiescence {
   readonly decided: readonly NodeId[];
   /** Nodes whose ack the decision's sender (`teller`) has received since it decided. */
   readonly acks: readonly NodeId[];
+  /** The replies that nodes may be holding back. */
+  readonly owed: OwedReplies;
   /** A node whose timer has just fired, although it has nothing left to wait for. */
   readonly woken?: NodeId;
   /** Nodes that have sent a message when such a timer fired. */
@@ -234,7 +277,8 @@ interface Quiescence {
 
 /**
  * A node that has decided and isn't waiting for an ack sends nothing on its own initiative, though it may reply to
- * others. One unnecessary message per incarnation is tolerated, because a timer may still have been running.
+ * others, and may hold such a reply back until a timer fires. One unnecessary message per incarnation is tolerated,
+ * because a timer may still have been running.
  *
  * @param acknowledged the acks that a decision needs; none when left out
  * @example In a requirement of exercise 01
@@ -253,14 +297,18 @@ export function fallsSilent(acknowledged?: Acknowledged): Always {
   const monitor: Monitor<Quiescence> = {
     name: "rest",
     watches: ["crash", "deliver", "timer", "wake", "send", "decide"],
-    initial: () => ({ decided: [], acks: [], repeating: [] }),
+    initial: () => ({ decided: [], acks: [], owed: [], repeating: [] }),
     observe: (before, event) => {
       const { node } = event;
-      if (event.kind === "send") return before.woken === node ? onNeedlessSend(before, node) : before;
+      if (event.kind === "send") return onSend(before, event);
       if (event.kind === "decide") return { ...before, decided: withMember(before.decided, node) };
       const { woken: _, ...state } = before;
       if (event.kind === "crash") return afterCrash(state, node, isAnnouncer(node));
       if (event.kind !== "deliver") return isDone(state, node) ? { ...state, woken: node } : state;
+
+      const reply = findExpectedReply(state, event, isAnnouncer(event.from));
+      if (reply) return { ...state, owed: addOwed(state.owed, reply) };
+
       const isRelevantAck = isAnnouncer(node) && state.decided.includes(node) && is(event.message, { type: "ack" });
       return isRelevantAck ? { ...state, acks: withMember(state.acks, event.from) } : state;
     },
@@ -276,6 +324,23 @@ export function fallsSilent(acknowledged?: Acknowledged): Always {
   });
 }
 
+/** The reply that a message of two-phase commit calls for, if any. */
+function findExpectedReply(state: Quiescence, event: Delivery, isFromAnnouncer: boolean): Reply | undefined {
+  const { node, message } = event;
+  const link = { from: node, to: event.from };
+  if (is(message, { type: "prepare" })) return { ...link, type: "vote" };
+  if (is(message, { type: "decision" }) && isFromAnnouncer) return { ...link, type: "ack" };
+  if (is(message, { type: "inquiry" }) && state.decided.includes(node)) return { ...link, type: "decision" };
+  return undefined;
+}
+
+function onSend(state: Quiescence, event: Send): Quiescence {
+  const reply = toReply(event);
+  if (isOwed(state.owed, reply)) return { ...state, owed: settleOwed(state.owed, reply) };
+
+  return state.woken === event.node ? onNeedlessSend(state, event.node) : state;
+}
+
 function onNeedlessSend({ woken: _, ...state }: Quiescence, node: NodeId): Quiescence {
   return state.repeating.includes(node)
     ? { ...state, chatty: node }
@@ -287,6 +352,7 @@ function afterCrash(state: Quiescence, node: NodeId, isAnnouncer: boolean): Quie
     ...state,
     decided: withoutMember(state.decided, node),
     acks: isAnnouncer ? [] : state.acks,
+    owed: dropOwedBy(state.owed, node),
     repeating: withoutMember(state.repeating, node),
   };
 }

@@ -232,6 +232,33 @@ describe("the end of a run", () => {
       expect(violationOf(rule, nodes, [...twoIncarnations, ...leftover])).toMatch(/^p1 waits for nothing/);
     });
 
+    describe.each([
+      { request: "prepare", reply: "vote", asker: "coordinator" },
+      { request: "decision", reply: "ack", asker: "coordinator" },
+      { request: "inquiry", reply: "decision", asker: "p2" },
+    ])("with a $reply that waits for a flush", ({ request, reply, asker }) => {
+      const decided = decide("p1", "commit");
+      const asked = deliver("p1", asker, { type: request });
+      const flush = [timer("p1"), send("p1", asker, { type: reply })];
+
+      it("allows one for each request", () => {
+        const inTurn = [asked, ...flush, asked, ...flush, asked, ...flush];
+        expect(violationOf(rule, nodes, [decided, ...inTurn])).toBeUndefined();
+        expect(violationOf(rule, nodes, [decided, asked, asked, asked, ...flush, ...flush, ...flush])).toBeUndefined();
+      });
+
+      it("rejects a node that keeps resending it", () => {
+        expect(violationOf(rule, nodes, [decided, asked, ...flush, ...flush, ...flush])).toMatch(
+          /^p1 waits for nothing/,
+        );
+      });
+
+      it("rejects a node that keeps sending something else", () => {
+        const ask = [timer("p1"), send("p1", asker, { type: "inquiry" })];
+        expect(violationOf(rule, nodes, [decided, asked, ...ask, asked, ...ask])).toMatch(/^p1 waits for nothing/);
+      });
+    });
+
     it("allows any number of replies", () => {
       const answer = [deliver("p1", "p2", { type: "inquiry" }), send("p1", "p2", { type: "decision" })];
       expect(violationOf(rule, nodes, [decide("p1", "commit"), ...answer, ...answer, ...answer])).toBeUndefined();

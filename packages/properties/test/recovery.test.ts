@@ -178,6 +178,34 @@ describe("a coordinator that has logged its end record", () => {
     expect(violationOf(rule, nodes, unasked)).toMatch(/^coordinator sends a decision to p2, which has not asked/);
   });
 
+  describe("and holds back its replies", () => {
+    const flush: Observed = { kind: "timer", node: "coordinator", name: "flush" };
+    const reply = [flush, tell("p1", "abort")];
+
+    it("may send one for each inquiry", () => {
+      expect(violationOf(rule, nodes, [...ended, inquiry, ...reply])).toBeUndefined();
+      expect(violationOf(rule, nodes, [...ended, inquiry, inquiry, ...reply, ...reply])).toBeUndefined();
+      expect(violationOf(rule, nodes, [...ended, inquiry, ...reply, ...reply])).toMatch(/which has not asked/);
+      expect(violationOf(rule, nodes, [...ended, inquiry, flush, tell("p2", "abort")])).toMatch(/to p2, which has not/);
+    });
+
+    it.each<Observed>([flush, { kind: "wake", node: "coordinator" }])(
+      "may still reply after a retransmission on a $kind, but not after an immediate reply",
+      (timeout) => {
+        const asked = [decide("coordinator", "abort"), inquiry];
+        const rest = [tell("p1", "abort"), ...ended, ...reply];
+        expect(violationOf(rule, nodes, [...asked, timeout, ...rest])).toBeUndefined();
+        expect(violationOf(rule, nodes, [...asked, ...rest])).toMatch(/which has not asked/);
+      },
+    );
+
+    it("may reply to an inquiry from between its decision and that record", () => {
+      const decided = decide("coordinator", "abort");
+      expect(violationOf(rule, nodes, [decided, inquiry, ...ended, ...reply])).toBeUndefined();
+      expect(violationOf(rule, nodes, [inquiry, decided, ...ended, ...reply])).toMatch(/which has not asked/);
+    });
+  });
+
   it("doesn't announce the decision after a restart, even if it was asked before", () => {
     const back = [...ended, inquiry, crash("coordinator"), restart("coordinator")];
     expect(violationOf(rule, nodes, [...back, tell("p1", "commit")])).toMatch(/which has not asked/);
