@@ -46,6 +46,13 @@ const requirementSchema = z.looseObject({
   plainness: z.number().optional(),
 });
 
+const stoppedGradeSchema = z.looseObject({
+  /** The step that the grade showed the learner to be at. */
+  step: z.number().optional(),
+  /** Each failure's requirement and token, which is empty if it has no run. The one to fix comes first. */
+  failures: z.array(z.looseObject({ id: z.string(), trace: z.string() })),
+});
+
 const exerciseSchema = z.looseObject({
   /** The last verdict on each requirement, by id. */
   requirements: z.record(z.string(), requirementSchema),
@@ -71,6 +78,8 @@ const exerciseSchema = z.looseObject({
     .optional(),
   /** True if the requirements or the given files have changed since the last whole grade. */
   again: z.boolean().optional(),
+  /** What a grade had shown when the learner stopped it, until the next grade ends. These aren't verdicts. */
+  stopped: stoppedGradeSchema.optional(),
 });
 
 const progressFormat = "workbook.progress/1";
@@ -182,11 +191,17 @@ export function recordGrade(
       version,
       ...(version !== before.version && { workedAt: Date.now() }),
       whole: whole || before.whole,
+      stopped: undefined,
       ...(whole ? { again: undefined, ...extendHistory(lesson.steps, exerciseRecords, history, files) } : history),
       requirements: whole ? verdicts : { ...before.requirements, ...verdicts },
     };
     return hasPassed(before) || hasPassed(after) ? { ...after, solved: true } : after;
   });
+}
+
+/** Saves the failures that a stopped grade has shown, and leaves the verdicts and the history alone. */
+export function recordStoppedGrade(root: string, exercise: string, stopped: z.infer<typeof stoppedGradeSchema>): void {
+  updateProgress(root, [exercise], (before) => ({ ...before, stopped }));
 }
 
 /**
@@ -207,7 +222,7 @@ export function readHistory(root: string, exercise: string, progress: ExercisePr
 export function recordReset(root: string, exercise: string, step?: number): void {
   const checkpoint = step === undefined ? undefined : { step, files: readGradedCode(root, exercise).files };
   const history = restartHistory(findLesson(root, exercise).steps, checkpoint);
-  updateProgress(root, [exercise], (before) => ({ ...before, ...history }));
+  updateProgress(root, [exercise], (before) => ({ ...before, ...history, stopped: undefined }));
 }
 
 export function listVerdicts({ requirements }: ExerciseProgress): (StoredVerdict & { readonly id: string })[] {

@@ -1,6 +1,6 @@
 /**
- * A grade prints its failing run early, and leaves nothing behind if it's cancelled. Moments are counted in the grade's
- * own events.
+ * A grade prints its failing run early. Ctrl-C keeps that failure without a score, and a save leaves nothing behind.
+ * Moments are counted in the grade's own events.
  *
  * @module-tag thorough
  */
@@ -10,10 +10,11 @@ import { EventEmitter } from "node:events";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { workFolder } from "@workbook/compiler/target";
 import { root } from "@workbook/course/internal/installation";
 import { type RequirementRecord, readMutants, reportSchema } from "@workbook/grading";
 import { createTempFolder, waitUntil } from "@workbook/test-kit";
-import { beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { inThisProcess, stateDir } from "./command.ts";
 
 const warmUp = "00-warm-up";
@@ -31,6 +32,8 @@ let onFinished: () => void;
 let reported: string[];
 /** If set, the command gets no record from the first hidden requirement on, until this resolves. */
 let stall: (() => Promise<void>) | undefined;
+/** If set, the grade doesn't end after its last record until this resolves. */
+let onEnd: (() => Promise<void>) | undefined;
 
 vi.mock("@workbook/course/internal/watch-sources", () => ({
   watchSources: (_: unknown, onChange: (changes: []) => void) => files.on("all", () => onChange([])),
@@ -65,6 +68,7 @@ vi.mock("@workbook/grading/run", async (importOriginal) => {
 
     await stall?.();
     for (const record of heldRecords) countRecord(record);
+    await onEnd?.();
     return run;
   };
   return { ...original, runRequirements };
@@ -85,15 +89,16 @@ beforeEach(() => {
   onFinished = () => {};
   reported = [];
   stall = undefined;
+  onEnd = undefined;
   rmSync(json, { force: true });
 });
 
 /** Writes the reference or a mutant. A new `edit` keeps the watch from reusing cached records. */
-function write(version: string, edit = 0): void {
-  cpSync(join(root, "solutions", warmUp, "src"), dir, { recursive: true });
+function write(version: string, edit = 0, folder = dir): void {
+  cpSync(join(root, "solutions", warmUp, "src"), folder, { recursive: true });
   const { texts = {} } = readMutants(root, warmUp).find(({ name }) => name === version) ?? {};
-  for (const [path, text] of Object.entries(texts)) writeFileSync(join(dir, path), text);
-  writeFileSync(join(dir, "shop.ts"), `\nglobalThis.Math.abs(${edit});\n`, { flag: "a" });
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(folder, path), text);
+  writeFileSync(join(folder, "shop.ts"), `\nglobalThis.Math.abs(${edit});\n`, { flag: "a" });
 }
 
 function readOutput(): string {
@@ -110,6 +115,10 @@ function readReport(): string {
 /** Presses Ctrl-C for the command, without reaching Vitest's own handlers. */
 function interrupt(): void {
   process.listeners("SIGINT").at(-1)!("SIGINT");
+}
+
+function clearState(): void {
+  for (const name of readdirSync(stateDir)) rmSync(join(stateDir, name), { recursive: true });
 }
 
 const grade = (...more: string[]) => inThisProcess("grade", "00", "--submission", dir, "--json", json, ...more);
@@ -201,9 +210,9 @@ it("a slip is named above the run, and below a full score", async () => {
   expect(await gradeWithSlip("reference")).toMatch(/100 of 100 points[\s\S]*Likely slip: .*`onstart`/);
 });
 
-it.each(["start", "once", "hasty"])("Ctrl-C after %s leaves no score and no file", async (moment) => {
-  write("forgets-what-it-shipped");
-  for (const name of readdirSync(stateDir)) rmSync(join(stateDir, name), { recursive: true });
+it.each(["start", "once", "hasty"])("Ctrl-C after %s, with no failure shown, leaves no file", async (moment) => {
+  write("reference");
+  clearState();
   onEvent = (event) => event === moment && interrupt();
   const { out, code } = await grade();
   expect(out).toContain("stopped: ");
@@ -241,4 +250,87 @@ it("the failing run of step 1 is known before a hidden result, and printed once 
   );
   expect(out.match(/Step \d.*\(once\)/g)).toHaveLength(1);
   expect(out.split("\n").slice(-20).join("\n")).toMatch(/#rule-1\s+hint:[\s\S]* of 100 points.*\n$/);
+});
+
+describe("stopping a grade of the learner's own code", () => {
+  const ownFolder = workFolder(root, warmUp);
+  const backup = join(scratch, "backup");
+  const page = join(stateDir, "run-00.html");
+  const run = async (...words: string[]) => (await inThisProcess(...words)).out;
+  const readStored = () => JSON.parse(readFileSync(join(stateDir, "progress.json"), "utf8")).exercises[warmUp];
+
+  /** Holds the grade back until it has shown a failure, and then acts. */
+  function onFailureShown(act: () => void): void {
+    stall = async () => {
+      await waitUntil("a failure", () => readOutput().includes("hint:"), { readOutput });
+      stall = undefined;
+      act();
+    };
+  }
+
+  beforeEach(() => {
+    clearState();
+    cpSync(ownFolder, backup, { recursive: true });
+    write("forgets-what-it-shipped", 0, ownFolder);
+  });
+  afterEach(() => cpSync(backup, ownFolder, { recursive: true }));
+
+  it.each([
+    { mode: "a grade", options: [] },
+    { mode: "a watch", options: ["--watch"] },
+  ])("$mode keeps the shown failure in place of an older one, and no score", async ({ options }) => {
+    write("answers-only-once", 0, ownFolder);
+    await run("grade", "00");
+    const before = readStored();
+    write("forgets-what-it-shipped", 0, ownFolder);
+
+    onFailureShown(interrupt);
+    const { out, code } = await inThisProcess("grade", "00", "--json", json, ...options);
+
+    const { stopped, ...after } = readStored();
+    expect([code, readReport(), after]).toEqual([130, "none", before]);
+    expect(out).toMatch(/replay -- 00 once\s+page: .*run-00\.html\s+stopped: /);
+    expect(await run("replay", "00")).toContain("shipped order 1 twice");
+    expect(await run("replay", "00", "once")).toContain("shipped order 1 twice");
+    expect(readFileSync(page, "utf8")).toContain("shipped order 1 twice");
+    expect(stopped.step).toBe(1);
+  });
+
+  it("hint goes by the step that the stopped grade showed", async () => {
+    const exercise = { requirements: {}, whole: false, hints: {}, shown: false, stopped: { step: 3, failures: [] } };
+    const progress = { schema: "workbook.progress/1", exercises: { "01-two-phase-commit": exercise } };
+    writeFileSync(join(stateDir, "progress.json"), JSON.stringify(progress));
+
+    expect(await run("hint", "01", "voters", "--level", "3")).toContain("--checkpoint 3");
+  });
+
+  it("--all keeps each failure that it has listed, until a grade finishes", async () => {
+    onFailureShown(interrupt);
+    await run("grade", "00", "--all");
+    expect(await run("replay", "00", "once")).toContain("shipped order 1 twice");
+
+    write("reference", 0, ownFolder);
+    await run("grade", "00");
+    expect((await inThisProcess("replay", "00")).code).toBe(1);
+  });
+
+  it("keeps the failure of an exercise that has finished, while the next one is being graded", async () => {
+    onEnd = async () => {
+      await waitUntil("the next exercise", () => readOutput().includes("\n01-"), { readOutput });
+      interrupt();
+    };
+    await run("grade", "00", "01");
+
+    expect(readStored().requirements).toEqual({});
+    expect(await run("replay", "00")).toContain("shipped order 1 twice");
+  });
+
+  it("keeps nothing of a grade that a save has cancelled", async () => {
+    onFailureShown(() => {
+      files.emit("all");
+      interrupt();
+    });
+    await run("grade", "00", "--watch");
+    expect([existsSync(join(stateDir, "progress.json")), existsSync(page)]).toEqual([false, false]);
+  });
 });

@@ -70,9 +70,11 @@ export function findStepToOffer(id: string): number | undefined {
   return step <= countCheckpoints(root, id) ? step : undefined;
 }
 
-/** The step that the last grade left the learner at. */
+/** The step that the last grade left the learner at, even if they stopped it. */
 export function findLearnerStep(id: string): number {
   const progress = progressOf(readProgress(root), id);
+  if (progress.stopped?.step !== undefined) return progress.stopped.step;
+
   const verdicts = listVerdicts(progress);
   const unpassed = verdicts.filter(({ status }) => status !== "passed");
   const { steps = [] } = readExercise(root, id);

@@ -18,6 +18,7 @@ import { Command, Option } from "commander";
 import type { FinishedGrade } from "../grade/grade-listener.ts";
 import { explainNothingGraded, gradeOnce, type OnceOptions, saveReport, writePages } from "../grade/grade-once.ts";
 import { createGradePrinter } from "../grade/grade-printer.ts";
+import { describeStop, keepFailures } from "../grade/stopped-grade.ts";
 import { addTargetOptions, createGradeSettings } from "../options/targets.ts";
 import { indented, print } from "../output/print.ts";
 import { onFirstSignal } from "../processes/shutdown.ts";
@@ -27,6 +28,8 @@ interface Options extends OnceOptions {
   readonly strict?: boolean;
   readonly tests?: boolean;
 }
+
+const interruptedExitCode = 128 + constants.signals.SIGINT;
 
 export function gradeCommand(): Command {
   const command = new Command("grade")
@@ -76,8 +79,14 @@ function selectTargetOptions(options: Options): Options {
 /** The default mode: grades once, prints the report, and points to the next exercise if this one is solved. */
 async function gradeCode(settings: GradeSettings, options: Options): Promise<void> {
   const signal = abortOnInterrupt();
-  const finishedGrade = await gradeOnce(settings, options, signal, createGradePrinter(settings, options));
-  if (!finishedGrade) return reportInterrupted(options);
+  const printer = createGradePrinter(settings, options);
+  const finishedGrade = await gradeOnce(settings, options, signal, printer);
+  if (!finishedGrade) {
+    printer.stop(keepFailures(printer.listShownFailures(), options));
+    process.exitCode = interruptedExitCode;
+    return;
+  }
+
   if (!options.all) writePages(finishedGrade);
 
   const { run, solved } = finishedGrade;
@@ -153,11 +162,10 @@ function abortOnInterrupt(): AbortSignal {
   return controller.signal;
 }
 
-/** Reports a stopped grade. It is incomplete, so it has no score, and nothing is saved. */
-function reportInterrupted({ json }: Options): void {
-  const consequence = json === undefined ? "nothing was saved" : `${json} was not written`;
-  print(`\nstopped: the rest was not graded, and ${consequence}\n`);
-  process.exitCode = 128 + constants.signals.SIGINT;
+/** Reports a stopped grade of the learner's tests. It is incomplete, so it has no score, and nothing is saved. */
+function reportInterrupted(options: Options): void {
+  print(`\n${describeStop(options)}\n`);
+  process.exitCode = interruptedExitCode;
 }
 
 /** Checks the path of `--json` up front, so that a long grade doesn't end with a report that can't be written. */

@@ -143,13 +143,19 @@ function readTokenFile(name: string): string | undefined {
   return undefined;
 }
 
-/** A run that the last grade of the learner's own code found. */
+/** A run that the last grade of the learner's own code found, even if they stopped it. */
 function findSavedRun(name: string, requirement: string | undefined): { requirement: string; token: string } {
   const [id = ""] = findExercises(root, [name]);
   const progress = progressOf(readProgress(root), id);
-  const runs = Object.entries(progress.requirements).filter(([, { trace }]) => trace !== "");
+  const stoppedFailures = progress.stopped?.failures ?? [];
+  const latest = { ...progress.requirements, ...Object.fromEntries(stoppedFailures.map((one) => [one.id, one])) };
+  const runs = Object.entries(latest).filter(([, { trace }]) => trace !== "");
 
-  const shownFailure = findShownFailure(root, id, progress);
+  const shownFailure = stoppedFailures.find(({ trace }) => trace !== "") ?? findShownFailure(root, id, progress);
+  // The other runs are from an earlier grade, so none of them can stand in for it.
+  if (requirement === undefined && stoppedFailures.length > 0 && stoppedFailures.every(({ trace }) => trace === ""))
+    throw new Error(`the failure that the stopped grade of ${id} showed has no run to replay; grade again to see it`);
+
   const wanted = requirement ?? (shownFailure?.trace ? shownFailure.id : undefined);
   const [savedId = "", savedRun] =
     runs.find(([requirementId]) => wanted === undefined || requirementId === wanted) ?? [];

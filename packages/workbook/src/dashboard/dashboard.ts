@@ -87,6 +87,7 @@ async function grade(id: string, watch: boolean, servers: Servers, signal: Abort
   signal.removeEventListener("abort", leave);
 
   void session.close();
+  session.keepFailure();
   return session.exercise;
 }
 

@@ -18,7 +18,7 @@ import { describeVanishedWork } from "@workbook/course/internal/update/vanished-
 import { toHtml } from "@workbook/diagram";
 import { type GradeSettings, type RequirementRecord, reportSchema } from "@workbook/grading";
 import { readExercise, readRelease } from "@workbook/grading/course";
-import { formatOpening, isSolved } from "@workbook/grading/feedback";
+import { type Explanation, formatOpening, isSolved } from "@workbook/grading/feedback";
 import { describeClaimedPoints } from "@workbook/grading/internal/test-files";
 import type { GradeRun } from "@workbook/grading/run";
 import { isLearnerWork } from "@workbook/grading-core";
@@ -125,14 +125,16 @@ function isExerciseSolved(options: OnceOptions, run: GradeRun, id: string): bool
 
 /** For each exercise with a failing run, writes the HTML page that steps through it. The report links to that page. */
 export function writePages({ results }: FinishedGrade): void {
-  for (const { exercise, feedback } of results) {
-    const { failure } = feedback;
-    if (!failure?.record.run) continue;
+  for (const { feedback } of results) if (feedback.failure) writePage(feedback.failure);
+}
 
-    const page = toHtml(failure.record.run, formatOpening(failure));
-    const file = runPagePath(exercise);
-    save(file, () => writeAtomic(file, page));
-  }
+export function writePage(failure: Explanation): void {
+  const { exercise, run } = failure.record;
+  if (!run) return;
+
+  const page = toHtml(run, formatOpening(failure));
+  const file = runPagePath(exercise);
+  save(file, () => writeAtomic(file, page));
 }
 
 /** Requirements without points are the learner's own, and don't count. */

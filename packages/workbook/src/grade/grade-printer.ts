@@ -37,10 +37,12 @@ import {
   pointersText,
   requirementText,
   retryTexts,
+  runPointers,
   scoreText,
   slownessText,
   stepText,
 } from "./grade-text.ts";
+import type { ShownFailures } from "./stopped-grade.ts";
 
 /** The folders in which learners and the authors of exercises write their files. */
 const editedFolders = /^exercises[\\/][^\\/]+[\\/](test|src|grading|given)[\\/]/;
@@ -90,12 +92,12 @@ export function formatGrade(
 }
 
 /** Prints a running grade. */
-export function createGradePrinter(settings: GradeSettings, options: PrintOptions): GradeListener {
+export function createGradePrinter(settings: GradeSettings, options: PrintOptions): GradePrinter {
   return new GradePrinter(settings, options, { write: print, listTypeErrors: findTypeErrors, isLive: true });
 }
 
 /** Prints one grade. Records must arrive grouped by exercise. */
-class GradePrinter implements GradeListener {
+export class GradePrinter implements GradeListener {
   private readonly settings: GradeSettings;
   private readonly options: PrintOptions;
   private readonly host: PrinterHost;
@@ -111,6 +113,10 @@ class GradePrinter implements GradeListener {
   private records: RequirementRecord[] = [];
   /** The live text that is on the screen; empty if there is none. */
   private liveText = "";
+  /** The feedback on the current exercise, if its failure has been shown ahead of its result. */
+  private earlyFeedback: Feedback | undefined;
+  /** What has been shown of the exercises that have finished. */
+  private readonly finished: ShownFailures[] = [];
 
   constructor(settings: GradeSettings, options: PrintOptions, host: PrinterHost) {
     this.settings = settings;
@@ -147,6 +153,7 @@ class GradePrinter implements GradeListener {
     if (this.listsAll || !feedback.failure) return;
 
     this.enterExercise(feedback.failure.record);
+    this.earlyFeedback = feedback;
     if (this.fitsScreen(feedback)) {
       this.earlyScreen = this.drawScreen({ feedback, hasNameAbove: true }, dim(checkingText));
     } else {
@@ -175,8 +182,10 @@ class GradePrinter implements GradeListener {
     const lacksRequirements = errors.some((error) => scoredFiles.exec(error)?.[1] === result.exercise);
     this.printClosing(result, { lacksRequirements });
     this.printHiddenPoints(result);
+    this.finished.push({ ...result, listed: this.listedFailures });
 
     this.records = [];
+    this.earlyFeedback = undefined;
     this.printedFailure = "";
     this.earlyScreen = "";
   }
@@ -187,6 +196,39 @@ class GradePrinter implements GradeListener {
     for (const error of ownErrors) this.host.write(`\n${indented(yellow(error), 2)}\n`);
     for (const error of errors) this.host.write(`\n${yellow(explainError(error))}\n`);
     for (const remark of remarks) this.host.write(`\n${indented(remark, 2)}\n`);
+  }
+
+  /** The failures that have been printed so far, by exercise. */
+  listShownFailures(): ShownFailures[] {
+    if (!this.subject) return [];
+
+    const { exercise } = this.subject;
+    const target = targetIn(this.settings, exercise, this.subject.target);
+    return [...this.finished, { exercise, target, feedback: this.earlyFeedback, listed: this.listedFailures }];
+  }
+
+  /** Ends the report of a stopped grade: says where to go from a failure that was shown early, then the message. */
+  stop(message: string): void {
+    // The terminal has echoed "^C" below the live text.
+    if (this.liveText) this.host.write("\r\x1b[K");
+    this.clearLiveText();
+
+    const feedback = this.earlyFeedback;
+    if (!feedback?.failure) return this.host.write(`\n${message}\n`);
+
+    const { failure } = feedback;
+    const target = targetIn(this.settings, failure.record.exercise, failure.record.target);
+    if (this.fitsScreen(feedback)) {
+      const footer = `${pointersText(failure, target)}\n${message}`;
+      this.host.write(`${this.drawScreen({ feedback, hasNameAbove: true }, footer)}\n`);
+    } else {
+      this.host.write(`${indented(runPointers(failure.record, target).join("\n"), 2)}\n\n${message}\n`);
+    }
+  }
+
+  /** The current exercise's failures whose details `--all` has printed. */
+  private get listedFailures(): RequirementRecord[] {
+    return this.options.all ? this.records.filter(({ status }) => status === "failed" || status === "error") : [];
   }
 
   /** True if the report can be a screen: there is a failing run to draw, and a window that is tall enough. */

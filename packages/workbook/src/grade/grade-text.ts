@@ -185,7 +185,7 @@ export function pointersText(failure: Explanation, target: Target): string {
 }
 
 /** Two ways to look at a run more closely: the command that replays it, and the URL of its HTML page. */
-function runPointers(record: RequirementRecord, target: Target): string[] {
+export function runPointers(record: RequirementRecord, target: Target): string[] {
   const { exercise, run, trace } = record;
   return [
     ...(trace ? [labelled("replay", describeReplay(root, record, target))] : []),

@@ -53,7 +53,9 @@ export class WatchPreview {
         if (retry.outcome !== "fails" || this.hasShownFailure) return;
         // Don't call `noteFailure`: the next save should replay the original failing run, and not this replay of it.
         this.hasShownFailure = true;
-        relay.failure([retry.failure], { isPreview: true });
+        // A run that now fails in another way has no token of its own, but the original one has the same schedule.
+        const trace = retry.failure.trace || lastFailure!.trace;
+        relay.failure([{ ...retry.failure, trace }], { isPreview: true });
       },
       onFailure: (failure) => {
         if (failedToLoad(failure) || this.hasShownFailure) return;

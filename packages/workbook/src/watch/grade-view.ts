@@ -109,6 +109,11 @@ export class GradeView implements GradeListener {
     return this.drawOnce(`failure ${room.columns}×${room.rows}`, () => failureScreen.draw(room));
   }
 
+  /** The feedback whose failure is on the screen while the grade is still running, if any. */
+  get earlyFeedback(): Feedback | undefined {
+    return this.failureScreen && !this.finished ? this.feedback : undefined;
+  }
+
   get isSolved(): boolean {
     return this.finished?.solved.includes(this.exercise) === true;
   }

@@ -6,18 +6,19 @@ import { sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findNext, readCourseStatus } from "@workbook/course/internal/course-status";
 import { root } from "@workbook/course/internal/installation";
-import type { GradeSettings } from "@workbook/grading";
+import { type GradeSettings, targetIn } from "@workbook/grading";
 import { countHiddenPoints, readHints, shortName } from "@workbook/grading/course";
 import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import { findLearnerStep } from "../checkpoints/access.ts";
 import { describeReset, resetToStarter } from "../exercise/replace-work.ts";
 import { gradeOnce, type OnceOptions, writePages } from "../grade/grade-once.ts";
-import { runPagePath } from "../grade/grade-text.ts";
+import { pointersText, runPagePath } from "../grade/grade-text.ts";
 import { WatchPreview } from "../grade/preview.ts";
+import { keepFailures } from "../grade/stopped-grade.ts";
 import { createGradeSettings } from "../options/targets.ts";
 import { bold, dim, green, yellow } from "../output/colours.ts";
 import { describeError } from "../output/describe-error.ts";
-import { openInBrowser } from "../output/print.ts";
+import { countRows, openInBrowser } from "../output/print.ts";
 import { describeKeys, readSize, Screen, type Size } from "../terminal/screen.ts";
 import { GradeView } from "./grade-view.ts";
 import { describeNotice, type Effect, gradeState, type Page, transition, type WatchEvent } from "./keys.ts";
@@ -101,9 +102,25 @@ export class WatchSession {
   }
 
   /** The last grade, to leave in the terminal. */
-  drawWithoutKeys(): string {
+  drawWithoutKeys(footer: string): string {
     const { columns, rows } = readSize();
-    return this.view.draw({ columns, rows: rows - 2 }).trimEnd();
+    const grade = this.view.draw({ columns, rows: rows - 1 - countRows(footer) });
+    return `${grade.trimEnd()}\n${footer}`.trimEnd();
+  }
+
+  /**
+   * Keeps the failure on the screen, if the learner leaves before its grade ends. A save replaces the view, so this
+   * never keeps the failure of a grade that a save has cancelled.
+   *
+   * @returns the text that says so, and where to go from there; empty if there is nothing to keep
+   */
+  keepFailure(): string {
+    const { exercise, earlyFeedback: feedback } = this.view;
+    if (!feedback?.failure) return "";
+
+    const target = targetIn(this.settings, exercise, feedback.failure.record.target);
+    const message = keepFailures([{ exercise, target, feedback }], this.options);
+    return `${pointersText(feedback.failure, target)}\n${message}`;
   }
 
   /** Gives the terminal back at once, and resolves when the workers are idle. */
@@ -346,6 +363,7 @@ export class WatchSession {
     const next = this.findNextExercise();
     if (!next) return this.say("There are no other unsolved exercises.");
 
+    this.keepFailure();
     const { watch = false, executor } = this.options;
     this.settings = createGradeSettings([next.id], { watch, executor });
 

@@ -4,8 +4,9 @@
  */
 import type { GradeSettings } from "@workbook/grading";
 import { gradeOnce, type OnceOptions, writePages } from "../grade/grade-once.ts";
-import { createGradePrinter } from "../grade/grade-printer.ts";
+import { createGradePrinter, type GradePrinter } from "../grade/grade-printer.ts";
 import { WatchPreview } from "../grade/preview.ts";
+import { keepFailures } from "../grade/stopped-grade.ts";
 import { print, setStatusLine } from "../output/print.ts";
 import { closeAndExit, waitForSignal } from "../processes/shutdown.ts";
 import { describeAfterword } from "./grade-view.ts";
@@ -22,17 +23,20 @@ export async function watchAndGrade(settings: GradeSettings, options: OnceOption
   // In raw mode, Ctrl-C sends no SIGINT.
   if (ending === "interrupted") process.exitCode = 130;
 
-  const lastScreen = session.drawWithoutKeys();
   const closing = session.close();
-  print(`${lastScreen}\n`);
+  print(`${session.drawWithoutKeys(session.keepFailure())}\n`);
   await closeAndExit(closing);
 }
 
 async function watchInPipe(settings: GradeSettings, options: OnceOptions, interrupted: Promise<void>): Promise<void> {
   const repeatedSettings = { ...settings, isRepeated: true };
   const preview = new WatchPreview();
+  let running: { printer: GradePrinter; signal: AbortSignal } | undefined;
   const grades = new GradeScheduler(async (signal) => {
-    const grade = await gradeOnce(repeatedSettings, options, signal, createGradePrinter(settings, options), preview);
+    const printer = createGradePrinter(settings, options);
+    running = { printer, signal };
+    const grade = await gradeOnce(repeatedSettings, options, signal, printer, preview);
+    running = undefined;
     if (!grade) return setStatusLine("");
 
     print(`${describeAfterword(grade)}\nWatching. Press Ctrl-C to stop.\n`);
@@ -43,5 +47,8 @@ async function watchInPipe(settings: GradeSettings, options: OnceOptions, interr
   grades.schedule();
 
   await interrupted;
+  // If a save has cancelled the grade, its failure is about code that is gone.
+  if (running && !running.signal.aborted)
+    running.printer.stop(keepFailures(running.printer.listShownFailures(), options));
   await closeAndExit(grades.close());
 }
