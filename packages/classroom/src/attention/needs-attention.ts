@@ -41,6 +41,7 @@ import { listConcurrentDecisions } from "../records/decisions.ts";
 import { listLostWork } from "../records/download-log.ts";
 import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "../records/notes.ts";
 import { type PublishedGrade, readPublished } from "../records/published.ts";
+import { listStrandedComments } from "../report/regraded-comments.ts";
 import { countedAttempt } from "../standings/attempts.ts";
 import { excusedMark } from "../standings/excused.ts";
 import { type ClassData, listGradeStandings } from "../standings/graded-class.ts";
@@ -106,7 +107,11 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
     ...checkCopies(data),
   ].filter(({ student, task, reason }) => !isAccepted(data.noteFor(student, task), reason));
   const classPath = formatClassPath(data);
-  return [...open, ...listUnmatched(data)].map((issue) => ({ ...issue, ...describeReason(issue.reason, classPath) }));
+  const comments = listStrandedComments(data).map((reason) => ({ reason }));
+  return [...open, ...listUnmatched(data), ...comments].map((issue) => ({
+    ...issue,
+    ...describeReason(issue.reason, classPath),
+  }));
 }
 
 const detectorFor = memoize((task: string) => createCopyDetector(root, task));

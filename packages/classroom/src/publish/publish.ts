@@ -29,6 +29,7 @@ import {
 import { isAccepted, type Note, updateNotes } from "../records/notes.ts";
 import { type PublishedGrade, readPublished, updatePublished } from "../records/published.ts";
 import { findClusters } from "../report/clusters.ts";
+import { carryComments } from "../report/regraded-comments.ts";
 import { loadSolutionsPages } from "../report/solutions-page.ts";
 import {
   type ClassData,
@@ -118,6 +119,7 @@ function saveGrades(folder: ClassFolder, revision: Revision) {
     ...grades.map((grade) => renewNote(grade, current)),
     ...changes.filter((note) => !isOwnChange(note, current, decided)),
   ]);
+  if (published) carryComments(published, current);
   updatePublished(folder, { grades, exportedAt });
   writeData(folder.gradebook, current.gradebook);
   updateLocalFiles(folder, { decided: [] });

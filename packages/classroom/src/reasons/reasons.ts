@@ -44,6 +44,9 @@ type LowerBound = { days: number; absent?: { on: string; days: number } };
 /** An entry of the log of decisions. */
 type Decided = { at: string; by: string; kind: string; value: string };
 
+/** A comment that is stored under `names`, which no cluster has. Its failures are in `clusters`, as far as we know. */
+type StrandedComment = { text: string; names: readonly string[]; clusters: readonly string[] };
+
 /** The attempt that looks copied. */
 type Suspect = { hash: string; isUncounted?: boolean };
 
@@ -117,6 +120,7 @@ const texts = {
     `the decisions on ${source} don't count, because it's missing from ${file} after a Git merge or an edit`,
     `to let them count, add ${source} to ${file} again`,
   ],
+  "comment-stranded": describeStrandedComment,
   "work-lost": (_: { hash: string }) => [
     "a Git merge dropped a submission from collected.json, and forget has emptied the download that had it",
     "download the submissions again, and pass them to the command",
@@ -243,6 +247,18 @@ function describePendingFall({ from, to, detail, requirements }: PendingFall, cl
   return [
     `keeps ${from} for now: the grader changed${detail && ` from ${detail}`}, and ${outcome}${losses}`,
     `to keep the earlier grades for good, pass --keep-grades; to publish the lower ones: npm run class -- ${classPath} --no-keep-grades`,
+  ];
+}
+
+function describeStrandedComment({ text, names, clusters }: StrandedComment, classPath: string): Text {
+  const command = `npm run class -- ${classPath} --cluster`;
+  const place =
+    clusters.length > 0
+      ? `its failures are now in ${clusters.join(", ")}, so check who else is, and comment there again`
+      : "if it still applies, comment again on a cluster of the report's first page";
+  return [
+    `a regrade changed the failing runs, so this comment no longer reaches all of its students: "${text}"`,
+    `${place}: ${command} ${clusters.join() || "NAME"} --comment TEXT; then take it off this list: ${command} ${names.join()} --comment ""`,
   ];
 }
 

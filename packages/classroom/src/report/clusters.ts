@@ -5,6 +5,7 @@
  *
  * A cluster's key is the hash of its signature, and comments are stored by key. A stored comment can also have a
  * "legacy key", the hash of a failure's message (see `migrations/comment-keys.ts`), and must be found under that too.
+ * If a regrade changes a run, and so its key, `regraded-comments.ts` moves the comment.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import { rules, type Trace, type TraceStep } from "@workbook/harness";
@@ -70,7 +71,7 @@ function findSuccessors(dir: string, legacyKeys: readonly string[]): ReadonlyMap
 }
 
 /** Lists the failed records of one result, each with its cluster's key and its legacy key. */
-function listFailures(records: readonly RequirementRecord[] = []) {
+export function listFailures(records: readonly RequirementRecord[] = []) {
   const isLoadFailure = describeLoadFailure(records) !== "";
   return records.flatMap((record) => {
     if (record.status !== "failed") return [];

@@ -83,7 +83,7 @@ function findEarlierKey({ student, task }: Grade, data: ClassData): string | und
   return earlier && resultKey(task, earlier.hash, earlier.grader);
 }
 
-function readEarlierResult(grade: Grade, data: ClassData): Result | undefined {
+export function readEarlierResult(grade: Grade, data: ClassData): Result | undefined {
   const key = findEarlierKey(grade, data);
   return key === undefined ? undefined : data.resultOf({ ...grade, key });
 }

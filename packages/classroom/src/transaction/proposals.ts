@@ -12,6 +12,7 @@ import { readSubmissions } from "../downloads/submission-times.ts";
 import { addOverride, pointsGiven, readOverrides } from "../grade/gradebook.ts";
 import { listAttempts, roundPoints } from "../grade/make-gradebook.ts";
 import { isSameReason } from "../reasons/reasons.ts";
+import { changeComments, readComments } from "../records/cluster-comments.ts";
 import { logDecision } from "../records/decisions.ts";
 import { findTombstones } from "../records/forgotten.ts";
 import {
@@ -22,7 +23,7 @@ import {
   withManualTime,
 } from "../records/notes.ts";
 import { type LineEntry, type Mark, readMarks } from "../records/review-logs.ts";
-import { commentOn, findClusters, selectClusters } from "../report/clusters.ts";
+import { type Cluster, commentOn, findClusters, selectClusters } from "../report/clusters.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { listRecipients, readRegister, versionOf } from "../standings/line-comments.ts";
 import { changeSettings } from "../storage/change-settings.ts";
@@ -104,6 +105,9 @@ const proposers: { [Kind in Decision["kind"]]: (decision: DecisionOf<Kind>, cont
   "cluster-comment"({ clusters: names, text }, context) {
     requireOwnWords("comment", text);
     const all = findClusters(requireGrades(context));
+    const removal = text === "" && proposeOrphanRemoval(names.join().split(/\s*,\s*/), all, context);
+    if (removal) return removal;
+
     const clusters = selectClusters(all, names.join());
     const students = unique(clusters.flatMap((cluster) => cluster.students));
     const current = joinComments(clusters);
@@ -232,6 +236,22 @@ const proposers: { [Kind in Decision["kind"]]: (decision: DecisionOf<Kind>, cont
     };
   },
 };
+
+/** Removes comments that no cluster has, such as those that a regrade has set aside, if all names are of that kind. */
+function proposeOrphanRemoval(names: string[], clusters: Cluster[], { folder }: Context): Proposal | undefined {
+  const stored = readComments(folder);
+  const isOrphan = (name: string) =>
+    Object.hasOwn(stored, name) && !clusters.some(({ commentKeys }) => commentKeys.includes(name));
+  if (!names.every(isOrphan)) return undefined;
+
+  const losses = unique(names.map((name) => stored[name])).flatMap((old) => quoteLoss("comment", old, ""));
+  return {
+    notices: [{ code: "shared-comment", count: 0, isRemoved: true }, ...losses],
+    students: [],
+    compare: () => ({ version: "", current: "", yours: "" }),
+    write: () => changeComments(folder, Object.fromEntries(names.map((name) => [name, ""]))),
+  };
+}
 
 /** Rejects a text that is too long, and what is left if a command is copied from the report and not filled in. */
 export function requireOwnWords(what: "comment" | "reason", text: string): void {

@@ -62,7 +62,8 @@ function renderDecisions(report: Report, issues: readonly Look[]): Html {
   const rows = smallestFirst.map((group) => {
     const reasons = group.flat();
     const task = reasons[0]?.task;
-    const who = renderStudents(report, [...new Set(reasons.flatMap(({ student }) => student ?? []))], task);
+    const students = [...new Set(reasons.flatMap(({ student }) => student ?? []))];
+    const who = reasons[0]?.reason?.code === "comment-stranded" ? "" : renderStudents(report, students, task);
     const steps = renderLines(
       reasons.map(({ next }) => next),
       report.isServed ? nameControls : String,

@@ -18,10 +18,14 @@ export function withName(id: string, name: string | undefined): string {
 export async function attentionText(items: readonly Look[], data: ClassData): Promise<string> {
   if (items.length === 0) return "\nNo submissions need your attention.\n";
 
+  const list = `\n${bold("Look at these students:")}\n${await reasonsText(items, data)}\n`;
+  // `--accept` doesn't apply to a comment.
+  if (items.every(({ reason }) => reason?.code === "comment-stranded")) return list;
+
   const advice = items[0]?.student
     ? "If a grade is correct as it is, --student NAME --accept takes it off this list."
     : "If this work should not be graded, --accept takes it off this list.";
-  return `\n${bold("Look at these students:")}\n${await reasonsText(items, data)}\n${advice}\n`;
+  return `${list}${advice}\n`;
 }
 
 /** Lists each grade that needs attention once, grouped by next steps and then by reasons. */
