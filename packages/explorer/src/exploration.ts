@@ -119,6 +119,8 @@ export interface ExplorationCoverage extends Coverage {
   readonly audits: number;
   /** The state-space reductions that were applied. With symmetry, states that differ only in names count as one. */
   readonly reductions: readonly Reduction[];
+  /** The `summary` without its outcome: `multiset, 1 drop; 5,451 states`. Only `explore` sets it. @internal */
+  readonly extent?: string;
 }
 
 /**

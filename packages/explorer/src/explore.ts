@@ -368,9 +368,10 @@ class Attempt {
     const stateCount = `${states.toLocaleString("en-US")} ${states === 1 ? "state" : "states"}`;
     const size = [stateCount, ...reductions.map((reduction) => reductionPhrases[reduction])].join(" ");
     const conditions = `${describeConditions(this.options)}${describeCrashLoss(this.options)}`;
-    const summary = `${outcome}: ${conditions}; ${size}`;
+    const extent = `${conditions}; ${size}`;
+    const summary = `${outcome}: ${extent}`;
 
-    return { states, transitions: search.findings.transitions, ...this.system.effort, reductions, summary };
+    return { states, transitions: search.findings.transitions, ...this.system.effort, reductions, extent, summary };
   }
 }
 

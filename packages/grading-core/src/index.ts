@@ -13,6 +13,7 @@
  * @packageDocumentation
  */
 
+export { describeTestCase, type RequirementOrigin, type TestCase } from "./graded-case.ts";
 export { sum } from "./numbers.ts";
 export {
   type Platform,
@@ -61,20 +62,13 @@ export {
   requirement,
 } from "./requirements/requirement.ts";
 export { runTestCase } from "./requirements/run-test-case.ts";
-export {
-  describeTestCase,
-  type ExamineOptions,
-  type RequirementBody,
-  type RequirementOptions,
-  type RequirementOrigin,
-  type RequirementTools,
-  type TestCase,
-} from "./requirements/test-case.ts";
+export type { RequirementBody, RequirementOptions, RequirementTools } from "./requirements/test-case.ts";
 export { type GradingWorker, TestCaseQueue } from "./requirements/test-case-queue.ts";
 export { brokenAtTheEnd, nextDecision, type Played, playScript } from "./scripting/script.ts";
 export { type Command, commandSchema, type NodeCommand } from "./scripting/script-run.ts";
 export type { PlayOptions } from "./searches/search-options.ts";
 export { clearStepCache } from "./searches/step-cache.ts";
+export type { ExamineOptions } from "./searches/trusted-searches.ts";
 export { OwnSearches, ownNodes } from "./searches/trusted-searches.ts";
 export {
   type Depth,

@@ -1,7 +1,7 @@
 import { findWriteSite } from "@workbook/compiler";
 import { privateMark } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
-import { findGrowth, findMultiplier } from "../src/unbounded/growth.ts";
+import { findGrowth, findMultiplier } from "../src/diagnosis/growth.ts";
 
 const code = `class Other {
   onAck() { this.attempts++; }

@@ -1,7 +1,7 @@
 /** A measurement never changes a requirement's points, or what its record claims. */
 import { type Context, defineCluster, NoAnswer, todo } from "@workbook/harness";
 import { expect, it } from "vitest";
-import type { Measurement, MeasureOptions } from "../src/requirements/test-case.ts";
+import type { Measurement, MeasureOptions } from "../src/searches/measure-target.ts";
 import { createGrader, expectResult } from "./support.ts";
 
 /** What the node does when its timer fires. */

@@ -2,8 +2,8 @@
 import { sometimes, type Violation } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
 import { expect, it } from "vitest";
+import type { TestCase } from "../src/graded-case.ts";
 import { recordOf } from "../src/records/record.ts";
-import type { TestCase } from "../src/requirements/test-case.ts";
 import { type Search, SearchLog } from "../src/searches/search-log.ts";
 
 const testCase = {

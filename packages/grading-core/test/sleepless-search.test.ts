@@ -12,7 +12,7 @@ import {
 } from "@workbook/harness";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { expect, it } from "vitest";
-import { WorkBudget } from "../src/searches/work-budget.ts";
+import { WorkBudget } from "../src/limits/work-budget.ts";
 import { searchWithoutSleeps } from "../src/unbounded/sleepless-search.ts";
 
 type Tick = { readonly type: "tick" };
@@ -118,9 +118,9 @@ it("drops a violation that the real node doesn't repeat", async () => {
 it("counts its work as wasted only if it doesn't finish", async () => {
   const finished = setUp({ abortsAt: rounds + 1 });
   await finished.search();
-  expect(finished.budget.wasted).toBe(0);
+  expect(finished.budget.spent("wasted")).toBe(0);
 
   const bounded = setUp({ abortsAt: rounds + 1 }, { bound: { states: 3 } });
   await bounded.search();
-  expect(bounded.budget.wasted).toBeGreaterThan(0);
+  expect(bounded.budget.spent("wasted")).toBeGreaterThan(0);
 });

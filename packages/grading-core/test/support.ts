@@ -3,11 +3,12 @@ import type { Target } from "@workbook/compiler";
 import type { Cluster } from "@workbook/harness";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { expect } from "../src/expect.ts";
+import type { TestCase } from "../src/graded-case.ts";
 import { type Platform, providePlatform, type TargetCode } from "../src/platform.ts";
 import type { RequirementRecord } from "../src/records/record.ts";
 import type { ExplorationMatchers } from "../src/requirements/matchers.ts";
 import { runTestCase } from "../src/requirements/run-test-case.ts";
-import type { RequirementBody, TestCase } from "../src/requirements/test-case.ts";
+import type { RequirementBody } from "../src/requirements/test-case.ts";
 import { ownNodes } from "../src/searches/trusted-searches.ts";
 import type { Depth } from "../src/settings.ts";
 

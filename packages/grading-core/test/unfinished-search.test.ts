@@ -6,12 +6,12 @@
 import { always, type Context, decisions, defineCluster, type Faults, none, sometimes } from "@workbook/harness";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { afterAll, describe, expect, it } from "vitest";
+import { WorkBudget } from "../src/limits/work-budget.ts";
 import { type Platform, providePlatform } from "../src/platform.ts";
 import { ownNodes } from "../src/searches/trusted-searches.ts";
-import { WorkBudget } from "../src/searches/work-budget.ts";
 import { LongRun, type SearchSpec } from "../src/unbounded/long-run.ts";
 import { Widening } from "../src/unbounded/widening.ts";
-import { findWitness } from "../src/unbounded/witness-search.ts";
+import { searchWitness } from "../src/unbounded/witness-search.ts";
 
 afterAll(providePlatform({ hostEnvironment: nodeHostEnvironment, turn: async () => {} } as Platform));
 
@@ -74,12 +74,12 @@ it("widening ignores a counter that only grows, in each cluster of a requirement
 describe("the search for a witness", () => {
   const aCrash = sometimes("a crash", ({ nodes }) => nodes.some(({ up, crashes }) => !up && crashes > 0));
 
-  async function search(faults: Faults, options: Partial<Parameters<typeof findWitness>[0]> = {}) {
+  async function search(faults: Faults, options: Partial<Parameters<typeof searchWitness>[0]> = {}) {
     const { cluster = pair({ hasTimeout: false }), budget = new WorkBudget(), provided = [] } = options;
     const spec = { network: "multiset", faults, sometimes: [aCrash] } as const;
     const { signal } = new AbortController();
-    const query = { cluster, spec, executor: ownNodes(cluster), budget, earlierSearches: [], provided, signal };
-    return (await findWitness(query)).kind;
+    const query = { cluster, spec, executor: ownNodes(cluster), budget, provided, signal };
+    return (await searchWitness(query)).kind;
   }
 
   it("finds a goal that needs a fault, but only if the requirement allows that fault", async () => {

@@ -5,8 +5,8 @@
  */
 import { always, type Context, defineCluster, none, sometimes } from "@workbook/harness";
 import { expect, it } from "vitest";
+import { WorkBudget } from "../src/limits/work-budget.ts";
 import { currentLog } from "../src/searches/search-log.ts";
-import { WorkBudget } from "../src/searches/work-budget.ts";
 import { createGrader, expectResult } from "./support.ts";
 
 function setTimers(ctx: Context): void {
@@ -34,9 +34,7 @@ const noDecision = always("no decision", ({ nodes }) => nodes.some(({ decision }
 
 function spendBudget() {
   const { budget } = currentLog()!;
-  budget.searched = 1e9;
-  budget.wasted = 1e9;
-  budget.spendSteps("short", 1e9);
+  for (const account of ["searches", "wasted", "runs: short"] as const) budget.charge(account, 1e9);
   return budget;
 }
 
@@ -49,7 +47,7 @@ async function gradeWithoutBudget(failsAt: number) {
     for (let search = 0; search < 2; search++) {
       const conditions = { network: "multiset", faults: none, always: [noDecision] } as const;
       expectResult(await explore(logging({ failsAt }), conditions)).toHold();
-      work.push({ searched: budget.searched - 1e9, steps: budget.countSteps("short") - 1e9 });
+      work.push({ searched: budget.searched - 1e9, steps: budget.spent("runs: short") - 1e9 });
     }
   });
   return { record, work: work.at(-1) };
@@ -118,6 +116,6 @@ it("code that only sets timers fails, however many states it has", async () => {
 });
 
 it("a lower scale reduces the side budgets too", () => {
-  const budget = Object.assign(new WorkBudget(), { scale: 0.1 });
+  const budget = new WorkBudget(0.1);
   expect(budget.for("countdowns").allowSearch()).toBe(new WorkBudget().for("countdowns").allowSearch() / 10);
 });

@@ -43,8 +43,8 @@ export async function lengthenPauses(
 }
 
 function withoutVerdict({ violation: _, coverage, ...rest }: Exploration, conditions: Conditions): Exploration {
-  const summary = `bounded: ${describeConditions(conditions)}; too many messages wait for a paused node`;
-  return { ...rest, outcome: "bounded", coverage: { ...coverage, summary } };
+  const extent = `${describeConditions(conditions)}; too many messages wait for a paused node`;
+  return { ...rest, outcome: "bounded", coverage: { ...coverage, extent, summary: `bounded: ${extent}` } };
 }
 
 /** Returns whether some pause has used up its timeouts. */

@@ -4,9 +4,8 @@
  */
 import { type Failure, NoAnswer, Refusal, type Rule, Run, type Trace, type Violation } from "@workbook/harness";
 import { encodeCall, type FunctionCall, type PropertyFailure, toRuleViolation } from "@workbook/harness/internal";
-import type { ExamineOptions } from "../requirements/test-case.ts";
 import { brokenAtTheEnd } from "../scripting/script.ts";
-import type { OwnSearches } from "../searches/trusted-searches.ts";
+import type { ExamineOptions, OwnSearches } from "../searches/trusted-searches.ts";
 import type { Call, Examinee } from "./examinee.ts";
 import { formatCall, formatValue } from "./format-value.ts";
 import { type AnyFunctionTest, isFunctionTest } from "./function-test.ts";

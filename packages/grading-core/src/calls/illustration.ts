@@ -2,8 +2,9 @@
  * When a learner's function is wrong, the grade report shows the failing call. A lesson shows an illustration instead:
  * a protocol run that demonstrates the same bug. This file stores both in one record.
  */
+
+import type { TestCase } from "../graded-case.ts";
 import { type RequirementRecord, recordOf } from "../records/record.ts";
-import type { TestCase } from "../requirements/test-case.ts";
 import { SearchLog } from "../searches/search-log.ts";
 import type { CallViolation } from "./check-calls.ts";
 

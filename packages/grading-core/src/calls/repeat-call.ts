@@ -2,7 +2,7 @@
 import type { Cluster, Message, Trace } from "@workbook/harness";
 import type { FunctionCall } from "@workbook/harness/internal";
 import type { Token } from "@workbook/token";
-import type { TestCase } from "../requirements/test-case.ts";
+import type { TestCase } from "../graded-case.ts";
 import { openTarget } from "../searches/run-search.ts";
 import { OwnSearches } from "../searches/trusted-searches.ts";
 import { checkCalls, describeCall, recordCall } from "./check-calls.ts";

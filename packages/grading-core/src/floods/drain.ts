@@ -4,9 +4,7 @@
  */
 import type { Choice } from "@workbook/harness";
 import { type ClusterModel, expiryChoice, isDeferredWork } from "@workbook/harness/internal";
-
-/** More messages than this at once are a flood, even if they would drain. */
-export const maxBurst = 10_000;
+import { maxBurst } from "../limits/checker-limits.ts";
 
 /** No burst takes this many steps to drain, besides the `perMessage` for each message that is already in flight. */
 export const drainSteps = { base: 5_000, perMessage: 10 };

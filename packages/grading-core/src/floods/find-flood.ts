@@ -14,9 +14,10 @@ import {
   prefixOf,
 } from "@workbook/harness";
 import { ClusterModel, expiryChoice, itemAt, type MessageInFlight, makeChoice } from "@workbook/harness/internal";
+import { maxBurst } from "../limits/checker-limits.ts";
 import { sum } from "../numbers.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
-import { drainSteps, findDeferredWork, findStart, keepsSending, maxBurst } from "./drain.ts";
+import { drainSteps, findDeferredWork, findStart, keepsSending } from "./drain.ts";
 import { isMessage, Rounds } from "./rounds.ts";
 
 /** A flood's rounds have grown this often. So a burst may level off at any size below that, however slowly it grows. */

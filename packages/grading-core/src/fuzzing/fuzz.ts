@@ -5,13 +5,14 @@
  */
 import type { Cluster } from "@workbook/harness";
 import { logNormal, Rng, type Simulation, type SimulationConfig, uniform } from "@workbook/simulator";
+import { checkerLimits } from "../limits/checker-limits.ts";
 import { sum } from "../numbers.ts";
-import { checkerLimits } from "../searches/checker-limits.ts";
 import type { SearchContext } from "../searches/run-search.ts";
+import { emptySimulation } from "../searches/search-controls.ts";
 import { SearchLog } from "../searches/search-log.ts";
 import type { FuzzOptions, SimulationOptions } from "../searches/search-options.ts";
 import { scopeOfSimulation } from "../searches/search-scope.ts";
-import { emptySimulation, listRetryCounts, shrinksFailures, simulateTarget } from "../searches/search-target.ts";
+import { listRetryCounts, shrinksFailures, simulateTarget } from "../searches/simulate-target.ts";
 import { type Reduction, reductionOf, SmallRng, seedsFor, shrinkWorkload } from "./shrink-workload.ts";
 
 /** Enables every kind of fault. Each run samples its own rate for each. */

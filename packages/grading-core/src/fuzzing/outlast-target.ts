@@ -8,12 +8,13 @@ import { firstOf, formatDuration } from "@workbook/harness/internal";
 import type { SimulateOptions, Simulation } from "@workbook/simulator";
 import { type LongFault, type Outlasted, type OutlastSpec, outlast, outlastConfig } from "@workbook/simulator/internal";
 import type { FloodPolicy } from "../floods/policies.ts";
+import { checkerLimits } from "../limits/checker-limits.ts";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
-import { checkerLimits } from "../searches/checker-limits.ts";
 import { runSearch, type SearchContext } from "../searches/run-search.ts";
+import { createProgressLine, emptySimulation } from "../searches/search-controls.ts";
 import type { Exemption, OutlastOptions, SimulationOptions } from "../searches/search-options.ts";
-import { createProgressLine, emptySimulation, listRetryCounts, shrinksFailures } from "../searches/search-target.ts";
+import { listRetryCounts, shrinksFailures } from "../searches/simulate-target.ts";
 import type { Depth } from "../settings.ts";
 
 const description = "losses and outages that outlast every limit in the code";

@@ -4,7 +4,7 @@
  */
 import type { Budget, Faults } from "@workbook/harness";
 import type { RequirementBody } from "../requirements/test-case.ts";
-import { emptyExploration } from "../searches/search-target.ts";
+import { emptyExploration } from "../searches/search-controls.ts";
 import { runWithStubs } from "./stub-tools.ts";
 
 export type CrashBudgets = Pick<Faults, "crashes" | "restarts">;

@@ -2,8 +2,8 @@
 import type { Cluster } from "@workbook/harness";
 import { generateRegularTrials, generateStressTrials } from "../fuzzing/fuzz.ts";
 import type { RequirementBody } from "../requirements/test-case.ts";
+import { emptyExploration, emptySimulation } from "../searches/search-controls.ts";
 import type { OutlastOptions, SearchOptions, SimulationOptions } from "../searches/search-options.ts";
-import { emptyExploration, emptySimulation } from "../searches/search-target.ts";
 import { runWithStubs } from "./stub-tools.ts";
 
 /** A cluster, with the tool that gets it. Each trial of a `fuzz` is listed separately. */

@@ -31,16 +31,19 @@ import { type FloodPolicy, floodsOfExploration, floodsOfSimulation } from "../fl
 import { floodSuspicion } from "../floods/rounds.ts";
 import { findTrials } from "../fuzzing/fuzz.ts";
 import { floodsOfOutlast, toSimulation } from "../fuzzing/outlast-target.ts";
+import type { TestCase } from "../graded-case.ts";
+import { exceedsBound, raiseCap } from "../limits/checker-limits.ts";
 import { findAliases } from "../migrations/renamed-nodes.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
-import type { RequirementBody, TestCase } from "../requirements/test-case.ts";
+import type { RequirementBody } from "../requirements/test-case.ts";
 import { checkScriptGoals } from "../scripting/play-target.ts";
-import { exceedsBound, raiseCap } from "../searches/checker-limits.ts";
 import { chooseCountdowns } from "../searches/countdown-search.ts";
+import { withExerciseDefaults } from "../searches/explore-target.ts";
 import { openTarget } from "../searches/run-search.ts";
+import { emptyExploration, emptySimulation } from "../searches/search-controls.ts";
 import type { SimulationOptions } from "../searches/search-options.ts";
-import { emptyExploration, emptySimulation, listRetryCounts, withExerciseDefaults } from "../searches/search-target.ts";
+import { listRetryCounts } from "../searches/simulate-target.ts";
 
 /** The token fields that are needed to check a run. */
 export type RecordedRun = Pick<Token, "cluster" | "network" | "crashCuts" | "choices" | "violation"> & {
@@ -54,7 +57,7 @@ const unlimitedFaults = Object.fromEntries(budgetNames.map((name) => [name, Infi
 /** Every search checks these, whatever its options. */
 const builtInProperties: readonly string[] = [...rules, "never stops sending"];
 
-/** The explorer re-executes a node's history at each step, which is too slow for the runs of `fallback-testing.ts`. */
+/** The explorer re-executes a node's history at each step, which is too slow for the runs of `random-testing.ts`. */
 const maxExploredSteps = 300;
 
 /** The verdict on a recorded run. */

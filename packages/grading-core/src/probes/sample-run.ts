@@ -20,10 +20,12 @@ import { hashOfSteps } from "@workbook/token/internal";
 import { Examinee } from "../calls/examinee.ts";
 import type { FunctionTest } from "../calls/function-test.ts";
 import { generateTrials } from "../fuzzing/fuzz.ts";
+import type { TestCase } from "../graded-case.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
-import type { ExamineOptions, RequirementBody, TestCase } from "../requirements/test-case.ts";
+import type { RequirementBody } from "../requirements/test-case.ts";
 import { openTarget } from "../searches/run-search.ts";
-import { emptyExploration, emptySimulation } from "../searches/search-target.ts";
+import { emptyExploration, emptySimulation } from "../searches/search-controls.ts";
+import type { ExamineOptions } from "../searches/trusted-searches.ts";
 import { OwnSearches } from "../searches/trusted-searches.ts";
 import { describeTarget } from "../settings.ts";
 

@@ -1,12 +1,13 @@
 /** Runs one of a requirement's explorations alone, and only as far as a short counterexample needs. */
 import type { Cluster } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
+import type { TestCase } from "../graded-case.ts";
 import type { RequirementRecord } from "../records/record.ts";
 import { matchers } from "../requirements/matchers.ts";
 import { runTestCase } from "../requirements/run-test-case.ts";
-import type { RequirementBody, TestCase } from "../requirements/test-case.ts";
+import type { RequirementBody } from "../requirements/test-case.ts";
+import { emptyExploration } from "../searches/search-controls.ts";
 import type { SearchOptions } from "../searches/search-options.ts";
-import { emptyExploration } from "../searches/search-target.ts";
 import { runWithStubs } from "./stub-tools.ts";
 
 export interface SmallSearch {

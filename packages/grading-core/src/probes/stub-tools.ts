@@ -1,7 +1,7 @@
 /** Runs a requirement's body without searching, to find out which searches it asks for. */
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { RequirementBody } from "../requirements/test-case.ts";
-import { emptyExploration, emptySimulation } from "../searches/search-target.ts";
+import { emptyExploration, emptySimulation } from "../searches/search-controls.ts";
 
 const stubs: EngineTools = {
   explore: async () => emptyExploration(""),

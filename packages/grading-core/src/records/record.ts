@@ -15,10 +15,11 @@ import type { Simulation } from "@workbook/simulator";
 import type { Unchecked } from "@workbook/simulator/internal";
 import { encodeToken } from "@workbook/token";
 import { hashOfSteps } from "@workbook/token/internal";
+import type { TestCase } from "../graded-case.ts";
 import { formatCount, sum } from "../numbers.ts";
-import type { Debrief, TestCase } from "../requirements/test-case.ts";
 import type { Search, SearchLog } from "../searches/search-log.ts";
 import type { SearchScope } from "../searches/search-scope.ts";
+import { describeUnproved } from "../searches/verdict-text.ts";
 import { type Depth, describeTarget } from "../settings.ts";
 import type { RequirementResult, SearchTime, Status } from "./report.ts";
 import { describeUnchecked } from "./unchecked-text.ts";
@@ -30,7 +31,7 @@ import { describeUnchecked } from "./unchecked-text.ts";
 export type Fault = "no-answer" | "unfinished" | "workbook";
 
 /** A requirement's status, with a one-line message. */
-export interface Verdict {
+export interface Conclusion {
   readonly status: Status;
   readonly message: string;
   /** A cause other than a violation: the rule that the code broke while loading, `stopped` or `internal-error`. */
@@ -43,8 +44,18 @@ export interface Verdict {
   readonly faultCode?: string | undefined;
 }
 
+/** A table that a requirement can return. A passing grade shows it. @inline */
+export interface Debrief {
+  /** The sentence above the table. */
+  readonly caption: string;
+  /** The headings. */
+  readonly columns: readonly string[];
+  /** The cells, row by row. */
+  readonly rows: readonly (readonly string[])[];
+}
+
 /** A requirement's result, with the details that the terminal and the Vitest UI show. */
-export interface RequirementRecord extends RequirementResult, Omit<Verdict, "status" | "message"> {
+export interface RequirementRecord extends RequirementResult, Omit<Conclusion, "status" | "message"> {
   readonly exercise: string;
   /** The code that was graded, such as `submission` or `mutant:NAME`. */
   readonly target: string;
@@ -81,7 +92,12 @@ export interface RequirementRecord extends RequirementResult, Omit<Verdict, "sta
 }
 
 /** Builds the record of a test case, which is one requirement applied to the code being graded. */
-export function recordOf(testCase: TestCase, log: SearchLog, verdict: Verdict, elapsedMs: number): RequirementRecord {
+export function recordOf(
+  testCase: TestCase,
+  log: SearchLog,
+  verdict: Conclusion,
+  elapsedMs: number,
+): RequirementRecord {
   const { status, message, code, detail, fault, faultCode } = verdict;
   const { exercise, visibility, title, options, graded } = testCase;
   const { searches, failed } = log;
@@ -138,10 +154,8 @@ function findGaps(status: Status, log: SearchLog): Gaps {
   if (status !== "passed") return { unchecked: [], caveats: [], unproved: undefined };
 
   const unchecked = collectUnchecked(log);
-  const tested = pickTestedSearch(log)?.result;
-  // The two sentences are the same, except that `unproved` may add "you don't need to change anything". We can't
-  // promise that if something was left unchecked.
-  const unproved = unchecked.length > 0 ? tested?.unprovedPlainly : tested?.unproved;
+  const verdict = pickTestedSearch(log)?.result.verdict;
+  const unproved = verdict && describeUnproved(verdict, { mayReassure: unchecked.length === 0 });
   return { unchecked, caveats: listCaveats(unchecked, log), unproved };
 }
 

@@ -5,8 +5,9 @@
  * submission or the reference solution.
  */
 
+import type { RequirementOrigin, TestCase } from "../graded-case.ts";
 import type { GradedTarget, GradeSettings } from "../settings.ts";
-import type { RequirementBody, RequirementOptions, RequirementOrigin, TestCase } from "./test-case.ts";
+import type { RequirementBody, RequirementOptions } from "./test-case.ts";
 
 /** What a call of `requirement()` or `demonstration()` declares. */
 export interface RequirementDefinition {

@@ -7,29 +7,34 @@
  */
 
 import { type Cluster, NoAnswer, Refusal, type SearchResult } from "@workbook/harness";
+import { examineTarget } from "../calls/examine-target.ts";
 import type { FunctionTest } from "../calls/function-test.ts";
 import { addIllustration } from "../calls/illustration.ts";
 import { fuzzTarget } from "../fuzzing/fuzz.ts";
 import { outlastTarget } from "../fuzzing/outlast-target.ts";
+import type { TestCase } from "../graded-case.ts";
+import { isOwnTest } from "../graded-case.ts";
+import { withEventBudget } from "../limits/work-budget.ts";
 import { formatCount, sum } from "../numbers.ts";
 import { platform } from "../platform.ts";
-import { type RequirementRecord, recordOf, type Verdict } from "../records/record.ts";
+import { type Conclusion, type RequirementRecord, recordOf } from "../records/record.ts";
 import { playTarget } from "../scripting/play-target.ts";
-import { examineTarget } from "../searches/examine-target.ts";
+import { exploreTarget } from "../searches/explore-target.ts";
 import { measureTarget } from "../searches/measure-target.ts";
 import type { SearchContext } from "../searches/run-search.ts";
 import { SearchLog, setCurrentLog } from "../searches/search-log.ts";
-import { exploreTarget, isOwnTest, listCountsBelow, simulateTarget, surveyTarget } from "../searches/search-target.ts";
-import { withEventBudget } from "../searches/work-budget.ts";
+import { listCountsBelow, simulateTarget } from "../searches/simulate-target.ts";
+import { surveyTarget } from "../searches/survey-target.ts";
+import type { ExamineOptions } from "../searches/trusted-searches.ts";
 import { locateError } from "./call-sites.ts";
 import { UnfinishedError } from "./matchers.ts";
 import { CapacityError } from "./observer.ts";
 import { acceptOneLineProperties } from "./one-line-properties.ts";
 import { type SearchCall, SearchCalls } from "./search-calls.ts";
-import type { ExamineOptions, RequirementBody, RequirementTools, TestCase } from "./test-case.ts";
+import type { RequirementBody, RequirementTools } from "./test-case.ts";
 
 /** A `debrief` is a table that a body may return, for the learner to read after passing. */
-type BodyResult = { readonly verdict: Verdict } & Pick<RequirementRecord, "debrief">;
+type BodyResult = { readonly verdict: Conclusion } & Pick<RequirementRecord, "debrief">;
 
 /**
  * Runs a test case, and returns its record.
@@ -43,13 +48,12 @@ export async function runTestCase(
   signal: AbortSignal,
   onStop: (record: RequirementRecord) => void = () => {},
 ): Promise<RequirementRecord> {
-  const log = new SearchLog();
-  log.budget.scale = testCase.graded.budgetScale ?? 1;
+  const log = new SearchLog(testCase.graded.budgetScale);
   const startMs = performance.now();
   const getElapsedMs = () => Math.round(performance.now() - startMs);
 
   const reportStop = () => {
-    const stopped: Verdict = { status: "error", message: describeStop(log), code: "stopped" };
+    const stopped: Conclusion = { status: "error", message: describeStop(log), code: "stopped" };
     const record = recordOf(testCase, log, stopped, getElapsedMs());
     onStop({ ...record, coverage: `stopped; so far ${record.coverage}` });
   };
@@ -130,7 +134,7 @@ function createTools(context: SearchContext, calls: SearchCalls): RequirementToo
 }
 
 /** A body that returns has passed, provided that it really checked something. */
-function verdictAfterReturn(testCase: TestCase, log: SearchLog, calls: SearchCalls): Verdict {
+function verdictAfterReturn(testCase: TestCase, log: SearchLog, calls: SearchCalls): Conclusion {
   // If a search is still running, the log is incomplete, so nothing below could be trusted.
   if (calls.firstRunning) return reportMissingAwait(testCase, calls.firstRunning);
 
@@ -150,7 +154,7 @@ function verdictAfterReturn(testCase: TestCase, log: SearchLog, calls: SearchCal
 }
 
 /** Either the body has no search, or the grade selected one by a name (a *setting*) that none of its searches has. */
-function reportNoSearch(testCase: TestCase, { skipped }: SearchLog): Verdict {
+function reportNoSearch(testCase: TestCase, { skipped }: SearchLog): Conclusion {
   const { setting } = testCase.graded;
   if (setting === undefined) return blameRequirement(testCase, "this requirement runs no search, so it proves nothing");
 
@@ -159,7 +163,7 @@ function reportNoSearch(testCase: TestCase, { skipped }: SearchLog): Verdict {
 }
 
 /** Decides who is to blame when a body throws: the graded code, a resource limit, or the requirement itself. */
-function verdictAfterThrow(testCase: TestCase, error: unknown, log: SearchLog, calls: SearchCalls): Verdict {
+function verdictAfterThrow(testCase: TestCase, error: unknown, log: SearchLog, calls: SearchCalls): Conclusion {
   const knownVerdict = verdictOfCheckerError(error);
   if (knownVerdict) return knownVerdict;
 
@@ -177,7 +181,7 @@ function verdictAfterThrow(testCase: TestCase, error: unknown, log: SearchLog, c
 }
 
 /** The verdict for an error that the checker throws on purpose, whose class tells us the cause. */
-function verdictOfCheckerError(error: unknown): Verdict | undefined {
+function verdictOfCheckerError(error: unknown): Conclusion | undefined {
   // The graded code didn't load, or broke one of the harness's rules.
   if (error instanceof Refusal)
     return { status: "failed", message: toOneLine(error), code: error.rule, detail: error.thrown };
@@ -194,7 +198,7 @@ function verdictOfCheckerError(error: unknown): Verdict | undefined {
 }
 
 /** Reports an error that nobody meant to throw, such as a `TypeError`, at the most useful line that we can find. */
-function reportUnexpectedError(testCase: TestCase, error: unknown, calls: SearchCalls): Verdict {
+function reportUnexpectedError(testCase: TestCase, error: unknown, calls: SearchCalls): Conclusion {
   const problem = toOneLine(error);
   const lineInExercise = locateError(error);
   const throwingCall = calls.byError.get(error);
@@ -206,12 +210,12 @@ function reportUnexpectedError(testCase: TestCase, error: unknown, calls: Search
   return blameRequirement(testCase, problem, lineInExercise);
 }
 
-function reportMissingAwait(testCase: TestCase, { tool, site }: SearchCall): Verdict {
+function reportMissingAwait(testCase: TestCase, { tool, site }: SearchCall): Conclusion {
   const problem = `nothing waits for this ${tool}(); put await before it, and before any helper that calls it, and loop with for…of instead of forEach`;
   return blameRequirement(testCase, problem, locateError(site));
 }
 
-function reportUnreadResult(testCase: TestCase, { tool, site }: SearchCall, result: SearchResult): Verdict {
+function reportUnreadResult(testCase: TestCase, { tool, site }: SearchCall, result: SearchResult): Conclusion {
   const problem = `${tool}() ${describeFinding(result)}, but nothing checks that; add expect(result).toHold()`;
   return blameRequirement(testCase, problem, locateError(site));
 }
@@ -231,7 +235,7 @@ function blameRequirement(
   problem: string,
   location?: string,
   culprit = "the requirement",
-): Verdict {
+): Conclusion {
   const isForAuthor = isOwnTest(testCase) || testCase.graded.target.kind !== "submission";
   const detail = location === undefined ? problem : `${location}: ${problem}`;
   const message = `a bug in ${culprit}${isForAuthor ? "" : ", not in your code"}: ${detail}`;

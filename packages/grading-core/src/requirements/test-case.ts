@@ -1,13 +1,14 @@
 /**
- * The tools that a requirement's body can call, and all their options. A test case is one requirement applied to one
- * target.
+ * The tools that a requirement's body can call, and their options.
  */
 
 import type { Bound, Exploration, Survey } from "@workbook/explorer";
-import type { Always, Cluster, Faults, Goal, Message, NodeId, Plain, SearchResult, Violation } from "@workbook/harness";
+import type { Always, Cluster, Faults, Goal, SearchResult } from "@workbook/harness";
 import type { Rng, Simulation } from "@workbook/simulator";
 import type { FunctionTest } from "../calls/function-test.ts";
+import type { Debrief } from "../records/record.ts";
 import type { NodeCommand } from "../scripting/script-run.ts";
+import type { Measurement, MeasureOptions } from "../searches/measure-target.ts";
 import type {
   FuzzCase,
   FuzzOptions,
@@ -16,8 +17,7 @@ import type {
   SimulationOptions,
   SurveyTargetOptions,
 } from "../searches/search-options.ts";
-import type { OwnSearches } from "../searches/trusted-searches.ts";
-import { describeTarget, type GradedTarget, type GradeSettings } from "../settings.ts";
+import type { ExamineOptions } from "../searches/trusted-searches.ts";
 import type { Property } from "./observer.ts";
 
 /** A requirement's id and points, and the concept, bug and hint that belong to it. */
@@ -265,70 +265,9 @@ export interface RequirementTools {
   measure?(cluster: Cluster, options: MeasureOptions): Promise<Measurement | undefined>;
 }
 
-/** @internal */
-export interface MeasureOptions extends Pick<SimulationOptions, "observe"> {
-  readonly durationMs: number;
-  /** The node whose fields to return. */
-  readonly inspects?: NodeId;
-}
-
-/** What `observe` can't see, and the constants in the code, which a longer run may have to exceed. @internal */
-export interface Measurement {
-  /** The inspected node's fields at the end of the run, as text. */
-  readonly fields: string;
-  /** How many random numbers that node has drawn. */
-  readonly draws: number;
-  readonly capacities: readonly number[];
-  readonly durations: readonly number[];
-}
-
 /** A requirement's body runs searches, and asserts on their results with `expect(…).toHold()`. */
 // biome-ignore lint/suspicious/noConfusingVoidType: most bodies are a `Promise<void>`, which `undefined` wouldn't accept
 export type RequirementBody = (tools: RequirementTools) => Promise<void | {
   /** A table for a passing grade to show. */
   readonly debrief: Debrief;
 }>;
-
-/** A table that a requirement can return. A passing grade shows it. @inline */
-export interface Debrief {
-  /** The sentence above the table. */
-  readonly caption: string;
-  /** The headings. */
-  readonly columns: readonly string[];
-  /** The cells, row by row. */
-  readonly rows: readonly (readonly string[])[];
-}
-
-/** A requirement's exercise, and whether learners can see it. */
-export interface RequirementOrigin {
-  readonly exercise: string;
-  readonly visibility: "public" | "hidden";
-}
-
-/** A requirement with its target and the settings of the grade. */
-export interface TestCase extends RequirementOrigin {
-  readonly title: string;
-  readonly options: RequirementOptions;
-  readonly graded: GradedTarget;
-  readonly settings: GradeSettings;
-}
-
-/** The name in test lists: the id, the title, and the target unless it is the learner's submission. */
-export function describeTestCase({ title, options, graded }: TestCase): string {
-  const suffix = graded.target.kind === "submission" ? "" : ` [${describeTarget(graded.target)}]`;
-  return `${options.id}: ${title}${suffix}`;
-}
-
-/** The questions of an examination, and the check of their answers. */
-export interface ExamineOptions {
-  /** The subject in a few words. Together with the cluster it names this examination. */
-  readonly about: string;
-  /** Generates the questions. Each is delivered to a node that has just started, and is answered by one observation. */
-  readonly questions: (own: OwnSearches) => Promise<readonly Message[]>;
-  /** Finds a run that shows a bug in the answers, if there is one. Searches of the course's own protocols may help. */
-  readonly judge: (
-    answers: readonly Plain[],
-    own: OwnSearches,
-    questions: readonly Message[],
-  ) => Promise<Violation | undefined>;
-}

@@ -27,7 +27,7 @@ import {
 import type { Simulation } from "@workbook/simulator";
 import { describeEnding, showEnding } from "@workbook/simulator/internal";
 import * as z from "zod";
-import { isCheckerLimit } from "../searches/checker-limits.ts";
+import { isCheckerLimit } from "../limits/checker-limits.ts";
 import { runSearch, type SearchContext } from "../searches/run-search.ts";
 import type { PlayOptions } from "../searches/search-options.ts";
 import { brokenAtTheEnd } from "./script.ts";

@@ -1,16 +1,14 @@
 /**
- * The searches that keep a verdict from depending on how the code waits. The first search of a cluster charges each
+ * The search that keeps a verdict from depending on how the code waits. The first search of a cluster charges each
  * firing of a timer and each lost message to its budget, so code that counts ticks, polls or resends may never get to
- * its timeout. If the code has such a *countdown*, a second search takes each as one move. And a goal that is still
- * unreached gets a deeper search before it fails the code.
+ * its timeout. If the code has such a *countdown*, a second search takes each as one move.
  */
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
 import { type Budget, type Cluster, isSame } from "@workbook/harness";
 import { isAllowed, mayPause } from "@workbook/harness/internal";
+import { exploreWithin, isBounded, type WorkBudget } from "../limits/work-budget.ts";
 import type { TargetCode } from "../platform.ts";
-import { hasDeeperWitness } from "../unbounded/witness-search.ts";
 import type { SearchOptions } from "./search-options.ts";
-import { exploreWithin, type WorkBudget } from "./work-budget.ts";
 
 type CountdownOptions = NonNullable<ExploreOptions["countdowns"]>;
 
@@ -46,9 +44,7 @@ export async function searchCountdowns(
   const isSettled = first.outcome === "stopped" || first.todos.length > 0 || (isProved && !limitsCountdowns);
   if (!first.hasCountdowns || isSettled) return first;
 
-  const startWork = budget.searched;
-  const second = await exploreWithin(budget, cluster, options, {});
-  if (second.outcome === "bounded") budget.wasted += budget.searched - startWork;
+  const second = await budget.attempt(() => exploreWithin(budget, cluster, options, {}), isBounded);
   if (second.violation || second.outcome === "stopped" || second.todos.length > 0) return second;
 
   const { missed: _, ...rest } = first;
@@ -56,29 +52,4 @@ export async function searchCountdowns(
   const missed = [first, second].find((result) => result.missed && isSame(result.unreached, unreached))?.missed;
   const outcome = second.outcome === "bounded" ? "bounded" : first.outcome;
   return { ...rest, outcome, unreached, ...(missed && { missed }) };
-}
-
-/**
- * Looks for the unreached goals of a finished search with more faults. If it finds them all, the code isn't idle, but
- * the search never got to what it's about. So the code is tested and not proved.
- */
-export async function searchDeeper(
-  budget: WorkBudget,
-  cluster: Cluster,
-  options: ExploreOptions,
-  result: Exploration,
-): Promise<Exploration> {
-  if (result.unreached.length === 0) return result;
-
-  const countdowns = result.hasCountdowns ? options.countdowns : undefined;
-  for (const goal of options.sometimes?.filter(({ name }) => result.unreached.includes(name)) ?? []) {
-    const isFound = await hasDeeperWitness(budget, cluster, { ...options, countdowns, sometimes: [goal] });
-    if (!isFound) return result;
-  }
-
-  const goals = result.unreached.map((name) => `"${name}"`).join(" and ");
-  const unproved = `passed with full points, but it takes more lost messages or early timeouts than the search allows to get to ${goals}.`;
-  const summary = result.coverage.summary.replace(/^exhausted/, "tested");
-  const coverage = { ...result.coverage, summary };
-  return { ...result, needsMoreFaults: true, tested: true, unproved, unprovedPlainly: unproved, coverage };
 }

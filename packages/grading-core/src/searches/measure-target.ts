@@ -5,8 +5,25 @@
 import type { Cluster, Input, LiveExecutor, NodeId } from "@workbook/harness";
 import { calm, constant, simulate } from "@workbook/simulator";
 import { platform } from "../platform.ts";
-import type { Measurement, MeasureOptions } from "../requirements/test-case.ts";
 import { openTarget, type SearchContext } from "./run-search.ts";
+import type { SimulationOptions } from "./search-options.ts";
+
+/** @internal */
+export interface MeasureOptions extends Pick<SimulationOptions, "observe"> {
+  readonly durationMs: number;
+  /** The node whose fields to return. */
+  readonly inspects?: NodeId;
+}
+
+/** What `observe` can't see, and the constants in the code, which a longer run may have to exceed. @internal */
+export interface Measurement {
+  /** The inspected node's fields at the end of the run, as text. */
+  readonly fields: string;
+  /** How many random numbers that node has drawn. */
+  readonly draws: number;
+  readonly capacities: readonly number[];
+  readonly durations: readonly number[];
+}
 
 const oneCalmRun = { seeds: 1, latency: constant(1), faults: calm, faultsMs: 0, audits: false, shrinks: false };
 const bound = { events: 20_000 };

@@ -8,11 +8,11 @@ import { firstOf, itemAt } from "@workbook/harness/internal";
 import { confirmFlood, reportFlood } from "../floods/confirm-flood.ts";
 import type { FloodPolicy } from "../floods/policies.ts";
 import { floodSuspicion, watchForFloods } from "../floods/rounds.ts";
+import type { TestCase } from "../graded-case.ts";
+import { allowsBursts, burstFactor, exceedsBound, raiseCap } from "../limits/checker-limits.ts";
 import type { NodeAliases } from "../migrations/renamed-nodes.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
-import type { TestCase } from "../requirements/test-case.ts";
 import { describeTarget } from "../settings.ts";
-import { allowsBursts, burstFactor, exceedsBound, raiseCap } from "./checker-limits.ts";
 import type { Search, SearchLog } from "./search-log.ts";
 import { withStepCache } from "./step-cache.ts";
 
@@ -100,38 +100,44 @@ async function searchPastBursts<R extends SearchResult>(
   context: SearchContext,
   plan: SearchPlan<R>,
   executors: readonly TargetExecutor[],
-  clusters = plan.clusters,
 ): Promise<R> {
-  const { testCase, log, signal } = context;
-  const { search, brokenIn, floods } = plan;
   // In an instructor's exercise and in a learner's own test, the cap is a rule, and the only one.
-  if (!allowsBursts(testCase)) return search(executors, clusters);
+  if (!allowsBursts(context.testCase)) return plan.search(executors, plan.clusters);
 
+  const search = () => searchUntilBurst(context, plan, executors);
+  const ending = await context.log.budget.attempt(search, (end) => "roomier" in end);
+  return "result" in ending
+    ? ending.result
+    : searchPastBursts(context, { ...plan, clusters: ending.roomier }, executors);
+}
+
+/** Returns the search's result or, after a burst, the clusters to search next. */
+async function searchUntilBurst<R extends SearchResult>(
+  { testCase, log, signal }: SearchContext,
+  { clusters, search, brokenIn, floods }: SearchPlan<R>,
+  executors: readonly TargetExecutor[],
+): Promise<{ readonly result: R } | { readonly roomier: readonly Cluster[] }> {
   const watch = (executor: TargetExecutor) =>
     floods ? watchForFloods(executor, floods.sign, log.floodTolerance[floods.sign]) : executor;
-  const startWork = log.budget.searched;
   const result = await search(executors.map(watch), clusters);
 
   const { violation } = result;
   const hasShownSign = floods !== undefined && violation?.property === floodSuspicion.rule;
-  if (!violation || !(hasShownSign || exceedsBound(testCase, violation))) return result;
+  if (!violation || !(hasShownSign || exceedsBound(testCase, violation))) return { result };
 
   // With the `examine` tool, the run may belong to none of these clusters.
   const index = clusters.indexOf(brokenIn?.(result) ?? firstOf(clusters));
   const cluster = clusters[index];
-  if (!cluster) return result;
+  if (!cluster) return { result };
 
   const { choices, trace } = violation;
   const suspect = { cluster, executor: itemAt(executors, index), network: trace.network, choices, signal };
   const flood = await confirmFlood(suspect, violation, floods, await platform().load(testCase));
-  if (flood) return reportFlood(result, violation, flood);
-
-  const roomierCluster = hasShownSign ? cluster : raiseCap(cluster);
-  if (!roomierCluster) return result;
+  if (flood) return { result: reportFlood(result, violation, flood) };
 
   if (hasShownSign) log.floodTolerance[floods.sign] *= burstFactor;
-  log.budget.wasted += log.budget.searched - startWork;
-  return searchPastBursts(context, plan, executors, clusters.with(index, roomierCluster));
+  const roomierCluster = hasShownSign ? cluster : raiseCap(cluster);
+  return roomierCluster ? { roomier: clusters.with(index, roomierCluster) } : { result };
 }
 
 /**

@@ -1,15 +1,17 @@
 /** The searches of one requirement so far, with the failed one and the `todo`s that they reached. */
 import type { Cluster, Conditions, Property, SearchResult } from "@workbook/harness";
 import type { FloodSign } from "../floods/rounds.ts";
+import { WorkBudget } from "../limits/work-budget.ts";
 import { sum } from "../numbers.ts";
 import type { TargetCode } from "../platform.ts";
 import { Widening } from "../unbounded/widening.ts";
 import type { SearchScope } from "./search-scope.ts";
-import { WorkBudget } from "./work-budget.ts";
+import type { Verdict } from "./verdict.ts";
 
 /** A search with its cluster and conditions, which a token of its counterexample needs, and with its properties. */
 export interface Search {
-  readonly result: SearchResult;
+  /** An exploration has the verdict from which its other fields are derived. */
+  readonly result: SearchResult & { readonly verdict?: Verdict };
   readonly cluster: Cluster;
   readonly conditions: Pick<Conditions, "network" | "crashCuts"> &
     Partial<Readonly<Record<Property["kind"], readonly Property[]>>>;
@@ -21,9 +23,9 @@ export class SearchLog {
   readonly searches: Search[] = [];
   /** The settings of searches that the grade didn't select. */
   readonly skipped: string[] = [];
-  readonly budget = new WorkBudget();
+  readonly budget: WorkBudget;
   /** What the searches so far have learned about values that grow. */
-  readonly widening = new Widening(this.budget);
+  readonly widening: Widening;
   /** Multiplies what the searches allow before they suspect a flood. It rises with each false alarm. */
   readonly floodTolerance: Record<FloodSign, number> = { growth: 1, copies: 1 };
   /** The code that is searched, once it has been loaded. */
@@ -38,6 +40,12 @@ export class SearchLog {
   failed: Search | undefined;
   /** The body gets a failing result behind a proxy, which notices whether it's read. */
   readonly resultsByProxy = new Map<SearchResult, SearchResult>();
+
+  /** @param budgetScale multiplies the budget of work */
+  constructor(budgetScale?: number) {
+    this.budget = new WorkBudget(budgetScale);
+    this.widening = new Widening(this.budget);
+  }
 
   searchOf(result: SearchResult): Search | undefined {
     const original = this.resultsByProxy.get(result) ?? result;

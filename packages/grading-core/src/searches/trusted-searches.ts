@@ -1,6 +1,14 @@
 /** Searches of the course's own, trusted protocols. They are the oracle for a learner's answers. */
 import { type Exploration, explore, type Survey, survey } from "@workbook/explorer";
-import { type Cluster, inProcessExecutor, type LiveExecutor, sourceOf } from "@workbook/harness";
+import {
+  type Cluster,
+  inProcessExecutor,
+  type LiveExecutor,
+  type Message,
+  type Plain,
+  sourceOf,
+  type Violation,
+} from "@workbook/harness";
 import { platform } from "../platform.ts";
 import type { SearchOptions, SurveyTargetOptions } from "./search-options.ts";
 
@@ -46,4 +54,18 @@ export class OwnSearches {
     this.transitions += result.coverage.transitions;
     return result;
   }
+}
+
+/** The questions of an examination, and the check of their answers. */
+export interface ExamineOptions {
+  /** The subject in a few words. Together with the cluster it names this examination. */
+  readonly about: string;
+  /** Generates the questions. Each is delivered to a node that has just started, and is answered by one observation. */
+  readonly questions: (own: OwnSearches) => Promise<readonly Message[]>;
+  /** Finds a run that shows a bug in the answers, if there is one. Searches of the course's own protocols may help. */
+  readonly judge: (
+    answers: readonly Plain[],
+    own: OwnSearches,
+    questions: readonly Message[],
+  ) => Promise<Violation | undefined>;
 }

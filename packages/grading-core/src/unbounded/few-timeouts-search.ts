@@ -19,8 +19,8 @@ import {
   type Trace,
 } from "@workbook/harness";
 import { ClusterModel, givesTurn, makeChoice } from "@workbook/harness/internal";
+import type { WorkBudget } from "../limits/work-budget.ts";
 import type { TargetExecutor } from "../platform.ts";
-import type { WorkBudget } from "../searches/work-budget.ts";
 import { confirmViolation, searchInvariants } from "./guessed-search.ts";
 
 /** The timeouts in a run that aren't early. Each further one about doubles the states. */

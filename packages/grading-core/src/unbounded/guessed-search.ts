@@ -1,7 +1,7 @@
 /** What the searches share that leave out some runs, or guess how a node behaves, in order to get further. */
 import { checkRun, type Exploration, type ExploreOptions } from "@workbook/explorer";
 import { type Choice, type Cluster, playback, stepsAfterStarts, type Violation } from "@workbook/harness";
-import { exploreWithin, type WorkBudget } from "../searches/work-budget.ts";
+import { exploreWithin, isBounded, type WorkBudget } from "../limits/work-budget.ts";
 
 type Violated = Exploration & { readonly violation: Violation };
 
@@ -11,10 +11,7 @@ export async function searchInvariants(
   cluster: Cluster,
   options: ExploreOptions,
 ): Promise<Violated | undefined> {
-  const startWork = budget.searched;
-  const result = await exploreWithin(budget, cluster, withoutGoals(options), {});
-  if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
-
+  const result = await budget.attempt(() => exploreWithin(budget, cluster, withoutGoals(options), {}), isBounded);
   const { violation } = result;
   return violation && { ...result, violation };
 }

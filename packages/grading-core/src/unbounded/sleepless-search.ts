@@ -5,7 +5,7 @@
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
 import type { Cluster, Executor, StepResult } from "@workbook/harness";
 import { readClassName } from "@workbook/harness/internal";
-import { type WorkBudget, withoutExtraStates } from "../searches/work-budget.ts";
+import { type WorkBudget, withoutExtraStates } from "../limits/work-budget.ts";
 import { confirmViolation, searchInvariants } from "./guessed-search.ts";
 
 /**

@@ -11,7 +11,7 @@ import type { Exploration, ExploreOptions, LongHistory } from "@workbook/explore
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Effect, Executor, StepResult } from "@workbook/harness";
 import { blankMembers, parseState, printState, readClassName } from "@workbook/harness/internal";
-import { exploreWithin, MeteredExecutor, type WorkBudget, withoutExtraStates } from "../searches/work-budget.ts";
+import { exploreWithin, MeteredExecutor, type WorkBudget, withoutExtraStates } from "../limits/work-budget.ts";
 import { type Pump, pump, type Sample, StepSampler } from "./pumping.ts";
 
 /** The work of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */

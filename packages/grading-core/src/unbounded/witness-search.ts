@@ -6,9 +6,8 @@
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
 import { always, type Budget, type Cluster, type Executor, isSame, none } from "@workbook/harness";
 import { readClassName } from "@workbook/harness/internal";
+import { exploreWithin, type WorkBudget } from "../limits/work-budget.ts";
 import { platform } from "../platform.ts";
-import type { Search } from "../searches/search-log.ts";
-import { exploreWithin, type WorkBudget } from "../searches/work-budget.ts";
 import { timeoutsPerRun } from "./few-timeouts-search.ts";
 import type { SearchSpec } from "./long-run.ts";
 
@@ -17,7 +16,6 @@ interface WitnessQuery {
   readonly spec: SearchSpec;
   readonly executor: Executor;
   readonly budget: WorkBudget;
-  readonly earlierSearches: readonly Search[];
   /** The classes and names of the nodes that run only the course's code. */
   readonly provided: readonly string[];
   readonly signal: AbortSignal;
@@ -35,9 +33,8 @@ const deepening = 8;
 
 const timerEffects = new Set(["setTimer", "cancelTimer", "sleep"]);
 
-export async function findWitness(query: WitnessQuery): Promise<WitnessResult> {
-  const { spec, earlierSearches } = query;
-  if (earlierSearches.some((search) => hasWitness(search, query))) return { kind: "found" };
+export async function searchWitness(query: WitnessQuery): Promise<WitnessResult> {
+  const { spec } = query;
 
   // Every network and every budget of faults allows the runs without a fault, and most goals need none.
   const withoutFaults = await search(query, { ...spec, network: "multiset", faults: none });
@@ -48,17 +45,6 @@ export async function findWitness(query: WitnessQuery): Promise<WitnessResult> {
   const { cluster, executor, budget, signal } = query;
   const options = { ...spec, executor, pause: platform().turn, signal };
   return (await hasDeeperWitness(budget.for("deeper"), cluster, options)) ? { kind: "found" } : result;
-}
-
-function hasWitness(earlier: Search, { cluster, spec }: WitnessQuery): boolean {
-  const isSameCluster = earlier.cluster.name === cluster.name && isSame(earlier.cluster.params, cluster.params);
-  // A tested result doesn't list the goals that it has missed.
-  if (!isSameCluster || earlier.result.tested || earlier.result.outcome !== "exhausted") return false;
-
-  const reachedGoals = (earlier.conditions.sometimes ?? []).filter(
-    ({ name }) => !earlier.result.unreached.includes(name),
-  );
-  return reachedGoals.some(({ name }) => spec.sometimes?.some((goal) => goal.name === name));
 }
 
 async function search(query: WitnessQuery, spec: SearchSpec): Promise<WitnessResult> {
@@ -81,16 +67,26 @@ async function search(query: WitnessQuery, spec: SearchSpec): Promise<WitnessRes
   return hasSpentBudget && hasActed ? { kind: "unknown" } : { kind: "none", missed };
 }
 
+/** Returns whether each of these goals is reached by some run with more faults. */
+export async function hasDeeperWitnesses(
+  budget: WorkBudget,
+  cluster: Cluster,
+  options: ExploreOptions,
+  goals: readonly string[],
+): Promise<boolean> {
+  for (const goal of options.sometimes?.filter(({ name }) => goals.includes(name)) ?? []) {
+    const isFound = await hasDeeperWitness(budget, cluster, { ...options, sometimes: [goal] });
+    if (!isFound) return false;
+  }
+  return true;
+}
+
 /**
  * Returns whether a run with more faults reaches one of the `sometimes` goals. It first multiplies those that the
  * search has. Then it lets every node's timers fire early, because code that reacts at its next poll otherwise never
  * does so while a message is in flight.
  */
-export async function hasDeeperWitness(
-  budget: WorkBudget,
-  cluster: Cluster,
-  options: ExploreOptions,
-): Promise<boolean> {
+async function hasDeeperWitness(budget: WorkBudget, cluster: Cluster, options: ExploreOptions): Promise<boolean> {
   const { faults } = options;
   const multiplied = { ...faults, drops: deepen(faults.drops), timeouts: deepen(faults.timeouts) };
   const isDeeper = !isSame({ ...multiplied }, { ...faults });

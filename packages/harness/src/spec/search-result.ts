@@ -58,8 +58,6 @@ export interface SearchResult {
   readonly tested?: boolean | undefined;
   /** If it was `tested`: what that means for the reader, and why the search didn't finish. */
   readonly unproved?: string | undefined;
-  /** The same without any reassurance, for a requirement that has also left something unchecked. @internal */
-  readonly unprovedPlainly?: string | undefined;
   /** Notes for the reader on how the search was run. */
   readonly notes: readonly string[];
   /** How many states and transitions the search went through. */

@@ -3,9 +3,8 @@
  * replaying a log that the grader has made very long. Such a run ends without a verdict.
  */
 import type { Cluster } from "@workbook/harness";
-import { maxBurst } from "../floods/drain.ts";
+import type { TestCase } from "../graded-case.ts";
 import { platform } from "../platform.ts";
-import type { TestCase } from "../requirements/test-case.ts";
 
 const capRule = "never stops sending";
 
@@ -26,6 +25,9 @@ export function allowsBursts(testCase: TestCase): boolean {
 export function exceedsBound(testCase: TestCase, failure: { readonly property: string } | undefined): boolean {
   return failure?.property === capRule && allowsBursts(testCase);
 }
+
+/** More messages than this at once are a flood, even if they would drain. */
+export const maxBurst = 10_000;
 
 /** After a burst, a search gets this many times the room. A flood that gets far is slow to search and to shrink. */
 export const burstFactor = 8;

@@ -6,8 +6,7 @@
 import { type Exploration, type ExploreOptions, explore } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Executor, StepRequest } from "@workbook/harness";
-import { seedsOf } from "@workbook/simulator";
-import type { SimulationOptions } from "./search-options.ts";
+import { type SimulateOptions, seedsOf } from "@workbook/simulator";
 
 /**
  * The unit of work is one visited state. Executing a node's step costs this many units, plus one for each earlier input
@@ -37,32 +36,55 @@ const executionsForReduction = 10_000;
 const sideScales = { witnesses: 1, sleepless: 1, fewTimeouts: 1, countdowns: 1, deeper: 0.1, polls: 1 };
 type SideSearch = keyof typeof sideScales;
 
+/** What work is spent on: searches, the part of those that was `wasted`, or the steps of one kind of random run. */
+export type Account = "searches" | "wasted" | `runs: ${string}`;
+
 /** One per requirement, so that the order of requirements doesn't matter. */
 export class WorkBudget {
-  /** The work of all searches so far. */
-  searched = 0;
-  /** The part of it that went into searches that didn't finish. */
-  wasted = 0;
   /** The stalls (see `long-run.ts`) that have already been tested at length, so that later searches can skip them. */
   readonly extendedStalls = new Set<string>();
-  /** The steps of random runs so far, by kind of run. */
-  private readonly steps = new Map<string, number>();
   /** Multiplies all allowances. A test lowers it, to show that no grade depends on them. */
-  scale = 1;
+  readonly scale: number;
+  private readonly accounts = new Map<Account, number>();
   private readonly sideBudgets = new Map<SideSearch, WorkBudget>();
+
+  constructor(scale = 1) {
+    this.scale = scale;
+  }
+
+  /** All work goes through here. */
+  charge(account: Account, work: number): void {
+    this.accounts.set(account, this.spent(account) + work);
+  }
+
+  spent(account: Account): number {
+    return this.accounts.get(account) ?? 0;
+  }
+
+  get searched(): number {
+    return this.spent("searches");
+  }
+
+  /** Runs a search. If it gets nowhere, the later ones get less, because they probably won't either. */
+  async attempt<R>(search: () => Promise<R>, isWasted: (result: R) => boolean): Promise<R> {
+    const startWork = this.searched;
+    const result = await search();
+    if (isWasted(result)) this.charge("wasted", this.searched - startWork);
+    return result;
+  }
 
   /** The separate budget that all of the requirement's searches of this kind share. */
   for(kind: SideSearch): WorkBudget {
-    const scale = this.scale * sideScales[kind];
-    const budget = this.sideBudgets.get(kind) ?? Object.assign(new WorkBudget(), { scale });
+    const budget = this.sideBudgets.get(kind) ?? new WorkBudget(this.scale * sideScales[kind]);
     this.sideBudgets.set(kind, budget);
     return budget;
   }
 
   /** The work that the next search may do. */
   allowSearch(statedStates = 0): number {
+    const wasted = this.spent("wasted");
     const left = this.scale * Math.max(searchWork, statedStates) - this.searched;
-    const share = this.wasted > 0 ? Math.min(left, (this.scale * unfinishedWork - this.wasted) / 2) : left;
+    const share = wasted > 0 ? Math.min(left, (this.scale * unfinishedWork - wasted) / 2) : left;
     return Math.max(this.scale * minSearchWork, share);
   }
 
@@ -70,23 +92,19 @@ export class WorkBudget {
    * The steps that one search may spend on a kind of run: half of what is left, because nobody knows how many searches
    * will follow.
    */
-  allowSteps(kind: string, total: number): number {
-    return (this.scale * total - this.countSteps(kind)) / 2;
+  allowSteps(account: Account, total: number): number {
+    return (this.scale * total - this.spent(account)) / 2;
   }
+}
 
-  countSteps(kind: string): number {
-    return this.steps.get(kind) ?? 0;
-  }
-
-  spendSteps(kind: string, steps: number): void {
-    this.steps.set(kind, this.countSteps(kind) + steps);
-  }
+export function isBounded({ outcome }: Exploration): boolean {
+  return outcome === "bounded";
 }
 
 /** The events of a simulation. An author's own `bound` may raise them. */
 const simulationEvents = { min: 300_000, perSeed: 5_000 };
 
-export function withEventBudget(options: SimulationOptions): SimulationOptions {
+export function withEventBudget<O extends Pick<SimulateOptions, "seeds" | "bound">>(options: O): O {
   const forSeeds = simulationEvents.perSeed * seedsOf(options.seeds).length;
   return { ...options, eventBudget: Math.max(simulationEvents.min, forSeeds, options.bound?.events ?? 0) };
 }
@@ -116,13 +134,14 @@ export async function exploreWithin(
   const isStopped = () => isObsolete() || signal?.aborted === true;
   // Bound the executions too: the signal is only polled between batches of steps, and one batch can be larger than all
   // before it. Each execution is charged as two steps.
-  const executions = Math.max(Math.ceil(share / (2 * workPerStep)), budget.wasted > 0 ? 0 : executionsForReduction);
+  const minExecutions = budget.spent("wasted") > 0 ? 0 : executionsForReduction;
+  const executions = Math.max(Math.ceil(share / (2 * workPerStep)), minExecutions);
 
   const executor = new MeteredExecutor(options.executor, budget);
   let chargedStates = 0;
   const chargeStates = (states: number) => {
     // A search that has started over counts from zero again.
-    budget.searched += states < chargedStates ? states : states - chargedStates;
+    budget.charge("searches", states < chargedStates ? states : states - chargedStates);
     chargedStates = states;
   };
 
@@ -145,7 +164,7 @@ export async function exploreWithin(
 
   const step = executor.longest;
   const longest = step && (await replayHistory(step.node, [...step.history, step.input], options.executor));
-  const coverage = { ...result.coverage, summary: result.coverage.summary.replace(/^stopped/, "bounded") };
+  const coverage = { ...result.coverage, summary: `bounded: ${result.coverage.extent}` };
   return { ...result, outcome: "bounded", coverage, ...(longest && { longest }) };
 }
 
@@ -163,7 +182,7 @@ export class MeteredExecutor implements Executor {
 
   async execute(requests: readonly StepRequest[]): ReturnType<Executor["execute"]> {
     for (const request of requests) {
-      this.budget.searched += workPerStep + request.history.length;
+      this.budget.charge("searches", workPerStep + request.history.length);
       if (request.history.length > (this.longest?.history.length ?? 0)) this.longest = request;
     }
 
@@ -171,7 +190,10 @@ export class MeteredExecutor implements Executor {
     for (const { effects, fields, waiting, identity = waiting ?? "" } of results) {
       const excess = Math.max(0, fields.length + identity.length - stateLength.usual);
       const excessEffects = Math.max(0, effects.length - effectCount.usual);
-      this.budget.searched += Math.floor(excess / stateLength.perUnit + excessEffects ** 2 / effectCount.pairsPerUnit);
+      this.budget.charge(
+        "searches",
+        Math.floor(excess / stateLength.perUnit + excessEffects ** 2 / effectCount.pairsPerUnit),
+      );
     }
     return results;
   }

@@ -5,14 +5,14 @@
 import type { Exploration } from "@workbook/explorer";
 import { type Cluster, describeCluster, type Executor, type Plain } from "@workbook/harness";
 import { firstOf } from "@workbook/harness/internal";
-import { checkCalls } from "../calls/check-calls.ts";
-import { Examinee } from "../calls/examinee.ts";
-import type { AnyFunctionTest, FunctionTest } from "../calls/function-test.ts";
 import { formatCount } from "../numbers.ts";
-import type { ExamineOptions } from "../requirements/test-case.ts";
-import { runSearch, type SearchContext } from "./run-search.ts";
-import { emptyExploration } from "./search-target.ts";
-import { OwnSearches } from "./trusted-searches.ts";
+import { runSearch, type SearchContext } from "../searches/run-search.ts";
+import { emptyExploration } from "../searches/search-controls.ts";
+import type { ExamineOptions } from "../searches/trusted-searches.ts";
+import { OwnSearches } from "../searches/trusted-searches.ts";
+import { checkCalls } from "./check-calls.ts";
+import { Examinee } from "./examinee.ts";
+import type { AnyFunctionTest, FunctionTest } from "./function-test.ts";
 
 type Test = ExamineOptions | AnyFunctionTest;
 

@@ -9,21 +9,17 @@
  */
 import type { Exploration, LongHistory } from "@workbook/explorer";
 import { type Cluster, playback, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
-import { describeEnding, followLiveRun, showEnding, showStuckRun } from "@workbook/simulator/internal";
-import { formatCount } from "../numbers.ts";
+import { followLiveRun, showEnding, showStuckRun } from "@workbook/simulator/internal";
+import { isCheckerLimit } from "../limits/checker-limits.ts";
+import type { Account, WorkBudget } from "../limits/work-budget.ts";
 import { platform, type TargetCode, type TargetExecutor } from "../platform.ts";
-import { isCheckerLimit } from "../searches/checker-limits.ts";
-import type { Search } from "../searches/search-log.ts";
-import type { WorkBudget } from "../searches/work-budget.ts";
-import { findMultiplier, type Growth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
-import { findWitness } from "./witness-search.ts";
+import { searchWitness, type WitnessResult } from "./witness-search.ts";
 
-/**
- * A search gets up to `runs` short runs, each with a stall of `rounds` timeouts. All searches of a requirement share a
- * budget of `steps`, but each gets at least `minSteps`.
- */
-const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
+/** The timeouts in the stall of a short run. */
+export const shortRounds = 12;
+/** A search gets up to `runs` short runs. A requirement's searches share `steps`, but each gets at least `minSteps`. */
+const shortRuns = { runs: 150, steps: 24_000, minSteps: 1_500 };
 /** Code with a possible limit gets this many times the runs and steps, to find the stall that reaches it. */
 const factorWithLimit = 4;
 /**
@@ -53,103 +49,19 @@ const traceLimits = { steps: 4_000, logRecords: 200_000 };
 const recoveryStepsShown = 12;
 
 /** A search that was widened or stopped at its bound, and what is needed to run its code. */
-export interface UnfinishedSearch {
+interface UnfinishedSearch {
   readonly cluster: Cluster;
   readonly spec: SearchSpec;
   readonly result: Exploration;
   /** A history of a node that shows what grows. */
   readonly history: LongHistory | undefined;
-  readonly growth: Growth | undefined;
-  /** True if a node started timers or calls faster than they ended. */
-  readonly hasPiledUp: boolean;
   readonly executor: TargetExecutor;
   readonly code: TargetCode;
   readonly budget: WorkBudget;
-  readonly earlierSearches: readonly Search[];
   readonly signal: AbortSignal;
 }
 
-/**
- * Tests the code of a search that did not finish. The result is `violated`, or else keeps its outcome and is marked as
- * tested.
- */
-export async function testRandomly(search: UnfinishedSearch): Promise<Exploration> {
-  const { result, growth, code, signal } = search;
-  const tester = new RandomTester(search);
-  const failedRun = (await tester.runShort()) ?? (await tester.runLate()) ?? (await tester.runLong());
-  const goals = failedRun ? undefined : await tester.checkGoals();
-  if (signal.aborted) return { ...result, outcome: "stopped" };
-
-  const { todos, runs } = tester;
-  const summarize = (word: string) => {
-    const summary = `${result.coverage.summary.replace(/^(bounded|exhausted)/, word)}, then ${runs} test runs`;
-    return { ...result.coverage, summary };
-  };
-
-  if (failedRun) {
-    const isLong = failedRun.rounds + failedRun.extraTicks > shortRuns.rounds;
-    const violation = await tester.buildViolation(failedRun);
-    const notes = [...result.notes];
-    if (isLong) notes.push(describeLongFailure(failedRun, growth, code));
-    if (violation.trace.omittedEvents) notes.push(describeEnding(violation));
-    return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
-  }
-
-  const { unreached = [], unchecked = [], missed } = goals ?? {};
-  return {
-    ...result,
-    tested: true,
-    unproved: describePass(search, { mayReassure: true }) + describeUnchecked(unchecked),
-    unprovedPlainly: describePass(search, { mayReassure: false }) + describeUnchecked(unchecked),
-    unreached,
-    ...(missed && { missed }),
-    todos,
-    coverage: summarize("tested"),
-  };
-}
-
-function describeUnchecked(goals: readonly string[]): string {
-  const names = goals.map((name) => `"${name}"`).join(" or ");
-  return goals.length === 0 ? "" : ` The checker couldn't tell whether any run leads to ${names}.`;
-}
-
-/**
- * Code with a likely slip, or whose timers pile up, is never told that all is well. Nor is code with both a growing
- * value and a limit, since the runs can miss a limit.
- */
-function describePass(
-  { growth, history, hasPiledUp, code }: UnfinishedSearch,
-  { mayReassure }: { mayReassure: boolean },
-): string {
-  const { limitChecks = [], slips = [] } = code;
-  const passed = "passed with full points";
-  const isSuspicious = slips.length > 0 || hasPiledUp || growth?.isSuspicious;
-  const isFine = isSuspicious || !mayReassure ? passed : `${passed}, and you don't need to change anything`;
-  if (!growth) {
-    const multiplier = history && findMultiplier(history, code);
-    return multiplier
-      ? `${isFine}; the search didn't finish, and ${multiplier}.`
-      : `${isFine}: the search was just too large to finish.`;
-  }
-
-  if (growth.check) {
-    const { limit, location } = growth.check;
-    const comparison = `your code compares a counter with ${limit ? formatCount(limit) : "a limit"} (${location})`;
-    return `${passed}, but ${comparison}: if it gives up there, make sure that the rules allow that.`;
-  }
-
-  const hasLimit = limitChecks.some(({ limit }) => limit !== undefined);
-  return `${hasLimit ? passed : isFine}; the search didn't finish, and ${growth.cause}.`;
-}
-
-/** The `sometimes` goals that no run has reached. They fail the code unless they're unchecked. */
-interface MissingGoals {
-  readonly unreached?: readonly string[];
-  readonly unchecked?: readonly string[];
-  readonly missed?: Exploration["missed"];
-}
-
-class RandomTester {
+export class RandomTester {
   runs = 0;
   readonly todos: string[];
   private readonly reachedGoals = new Set<string>();
@@ -162,25 +74,29 @@ class RandomTester {
     this.todos = [...search.result.todos];
   }
 
-  /** Checks the `sometimes` goals. Random runs may miss a rare one, so reaching any one of them is enough. */
-  async checkGoals(): Promise<MissingGoals> {
+  /**
+   * Looks for a run that reaches one of the `sometimes` goals.
+   *
+   * @param hasPiledUp true if a node started timers or calls faster than they ended, as it would in another search
+   * @param isKnown true if an earlier search has found such a run
+   */
+  async findWitness({ hasPiledUp, isKnown }: { hasPiledUp: boolean; isKnown: boolean }): Promise<WitnessResult> {
     const { result, spec, code, signal } = this.search;
     const goals = (spec.sometimes ?? []).map(({ name }) => name);
     const hasWitness = () => goals.some((name) => this.reachedGoals.has(name) || !result.unreached.includes(name));
-    if (goals.length === 0 || hasWitness() || this.todos.length > 0) return {};
-    // A search for a witness would pile them up too.
-    if (this.search.hasPiledUp) return { unchecked: goals };
+    if (goals.length === 0 || hasWitness() || this.todos.length > 0) return { kind: "found" };
+    if (hasPiledUp) return { kind: "unknown" };
+    if (isKnown) return { kind: "found" };
 
-    const witness = await findWitness({ ...this.search, provided: code.labels?.provided ?? [] });
-    if (witness.kind === "found") return {};
-    if (witness.kind === "unknown") return { unchecked: goals };
+    const witness = await searchWitness({ ...this.search, provided: code.labels?.provided ?? [] });
+    if (witness.kind !== "none") return witness;
 
     // Endless retries may have stopped the search before it got to the faults that a goal needs.
     for (let seed = 0; seed < witnessRuns && !witness.missed && !signal.aborted; seed++) {
-      await this.run("witness", { seed, rounds: 0 });
-      if (hasWitness()) return {};
+      await this.run("runs: witness", { seed, rounds: 0 });
+      if (hasWitness()) return { kind: "found" };
     }
-    return { unreached: goals, missed: witness.missed };
+    return witness;
   }
 
   /** Returns the shortest run that fails. */
@@ -188,11 +104,11 @@ class RandomTester {
     const failedRuns: LongRun[] = [];
     for (const seed of this.listSeeds("short")) {
       const skipsStall = seed % 4 === 3;
-      const run = await this.run("short", { seed, rounds: skipsStall ? 0 : shortRuns.rounds });
+      const run = await this.run("runs: short", { seed, rounds: skipsStall ? 0 : shortRounds });
 
       const stall = [...run.stallSignature].sort().join();
       if (run.walk.checker.violation) failedRuns.push(run);
-      else if (run.rounds === shortRuns.rounds && !this.stalls.has(stall)) this.stalls.set(stall, seed);
+      else if (run.rounds === shortRounds && !this.stalls.has(stall)) this.stalls.set(stall, seed);
       if (failedRuns.length === 5) break;
     }
 
@@ -204,10 +120,8 @@ class RandomTester {
    * separate because such a message often ends a stall, and the other runs are looking for stalls.
    */
   async runLate(): Promise<LongRun | undefined> {
-    if (!this.search.spec.deliverAfterRestart) return undefined;
-
     for (const seed of this.listSeeds("late")) {
-      const run = await this.run("late", { seed, rounds: 0, hasLateMessages: true });
+      const run = await this.run("runs: late", { seed, rounds: 0, hasLateMessages: true });
       if (run.walk.checker.violation) return run;
     }
     return undefined;
@@ -217,9 +131,10 @@ class RandomTester {
   private *listSeeds(kind: "short" | "late"): Generator<number> {
     const { budget, result, signal } = this.search;
     const factor = kind === "short" && findRetryLimits(this.search).length > 0 ? factorWithLimit : 1;
+    const account = `runs: ${kind}` as const;
     const steps = (kind === "short" ? factor : 0.5) * shortRuns.steps;
-    const share = Math.max(factor * budget.scale * shortRuns.minSteps, budget.allowSteps(kind, steps));
-    const startSteps = budget.countSteps(kind);
+    const share = Math.max(factor * budget.scale * shortRuns.minSteps, budget.allowSteps(account, steps));
+    const startSteps = budget.spent(account);
     // Higher seeds make longer runs. Later searches get few runs, so they skip some.
     const stride = startSteps === 0 || factor > 1 ? 1 : 5;
 
@@ -229,7 +144,7 @@ class RandomTester {
       const mayHideLimit = result.outcome === "bounded" || this.stalls.size > 0;
       return (mayHideLimit ? factor : 1) * shortRuns.runs;
     };
-    const hasStepsLeft = () => budget.countSteps(kind) - startSteps < share;
+    const hasStepsLeft = () => budget.spent(account) - startSteps < share;
     for (let index = 0; index < countRuns() && hasStepsLeft() && !signal.aborted; index++) yield index * stride;
   }
 
@@ -242,18 +157,18 @@ class RandomTester {
     const stalls = [...this.stalls].slice(0, isSpotCheck(this.search) ? spotCheck.stalls : undefined);
 
     for (const { steps, ...plan } of planLongStalls(this.search)) {
-      const kind = `${plan.rounds} ${plan.untilMs}`;
-      const lastStep = budget.countSteps(kind) + budget.allowSteps(kind, steps);
+      const account = `runs: ${plan.rounds} ${plan.untilMs}` as const;
+      const lastStep = budget.spent(account) + budget.allowSteps(account, steps);
 
       for (const [stall, seed] of stalls) {
-        if (signal.aborted || budget.countSteps(kind) >= lastStep) break;
+        if (signal.aborted || budget.spent(account) >= lastStep) break;
 
         // The searches of a requirement share most of their stalls.
-        const key = `${kind} ${goals} ${spec.nonBlocking} ${spec.network} ${stall}`;
+        const key = `${account} ${goals} ${spec.nonBlocking} ${spec.network} ${stall}`;
         if (budget.extendedStalls.has(key)) continue;
         budget.extendedStalls.add(key);
 
-        const run = await this.run(kind, { ...plan, seed });
+        const run = await this.run(account, { ...plan, seed });
         const { violation } = run.walk.checker;
         if (violation && !isCheckerLimit(violation)) return run;
       }
@@ -272,20 +187,19 @@ class RandomTester {
     return showRun({ ...options, executor: followLiveRun(executor, liveRun) }, run).finally(() => liveRun.close());
   }
 
-  /** @param kind the part of the budget that pays for it */
-  private async run(kind: string, plan: RunPlan): Promise<LongRun> {
+  private async run(account: Account, plan: RunPlan): Promise<LongRun> {
     const { cluster, spec, executor, budget } = this.search;
     const liveRun = executor.begin();
     const run = new LongRun(cluster, spec, plan, liveRun);
     await run.run().finally(() => liveRun.close());
 
     const { checker, todo, work } = run.walk;
-    budget.spendSteps(kind, stepsPerRun + work);
+    budget.charge(account, stepsPerRun + work);
     this.runs++;
     for (const name of checker.reached) this.reachedGoals.add(name);
     if (todo !== undefined && !this.todos.includes(todo)) this.todos.push(todo);
 
-    if (this.runs % 25 === 0 || plan.rounds > shortRuns.rounds) await platform().turn();
+    if (this.runs % 25 === 0 || plan.rounds > shortRounds) await platform().turn();
     return run;
   }
 }
@@ -353,23 +267,4 @@ function isTooLongToKeep(run: LongRun): boolean {
 /** The number of steps that make up a failure. */
 function countFailureSteps({ walk, stuckAt = Infinity }: LongRun): number {
   return Math.min(walk.choices.length, stuckAt + recoveryStepsShown);
-}
-
-/** How the note on a long failing run begins. The self-test finds the note by it. */
-export const longFailureOpening = "this failure took a long run";
-
-function describeLongFailure(run: LongRun, growth: Growth | undefined, code: TargetCode): string {
-  const { capacities = [], durations = [], limitChecks = [] } = code;
-  const elapsedMs = Math.max(...run.walk.model.nodes.map(({ local }) => local.clock));
-  const isTime = run.plan.untilMs !== undefined;
-  const passed = isTime ? durations.filter((ms) => ms <= elapsedMs) : capacities.filter((count) => count <= run.rounds);
-  const limit = passed.at(-1);
-  const check = limitChecks.findLast((check) => check.isTime === isTime && check.limit === limit);
-  const comparison = `${limit === undefined ? "another" : formatCount(limit)}${check ? ` (${check.location})` : ""}`;
-  const kind = isTime ? "time" : "retry";
-
-  const opening = `${longFailureOpening}, with ${formatCount(run.rounds + run.extraTicks)} timeouts in a row`;
-  const pastLimit = `${opening}, and your code compares a value with ${comparison}: is that a ${kind} limit?`;
-  if (check) return pastLimit;
-  return [passed.length > 0 ? pastLimit : `${opening}.`, growth?.text].filter(Boolean).join(" ");
 }
