@@ -108,6 +108,8 @@ export interface CountdownOptions {
   readonly includesResends: boolean;
   /** The classes and names of the nodes whose firings always count singly. */
   readonly exempt: readonly string[];
+  /** The nodes whose ticks never end. A search adds those that it finds, and follows their ticks only briefly. */
+  readonly endlessTickers?: Set<string> | undefined;
 }
 
 /** A state-space reduction. */
@@ -135,6 +137,8 @@ export interface Exploration extends SearchResult {
   readonly longest?: LongHistory;
   /** True if the search was asked to find countdowns, and a node has one. @internal */
   readonly hasCountdowns?: boolean;
+  /** True if the search ended early, and every timeout that it had tried was early. @internal */
+  readonly wasNeverQuiet?: boolean;
   /** The size of the search, and the reductions that it used. */
   readonly coverage: ExplorationCoverage;
 }

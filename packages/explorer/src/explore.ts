@@ -242,6 +242,7 @@ class Attempt {
       ...(missed && { missed }),
       // The longest list of inputs to one node shows what kept making new states.
       ...(outcome === "bounded" && { longest: await longestHistory(system, executor) }),
+      ...(outcome !== "exhausted" && !search.hasBeenQuiet && { wasNeverQuiet: true }),
       todos: [...search.findings.todos],
       notes: [...hiddenStateNotes, ...asymmetryNotes],
       coverage: this.summarizeCoverage(search, outcome),

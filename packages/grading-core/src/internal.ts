@@ -7,7 +7,7 @@ export { describeSlip } from "./diagnosis/slip-text.ts";
 export { type CrashBudgets, findCrashBudgets } from "./probes/crash-budgets.ts";
 export { type ListedSearch, listSearches } from "./probes/list-searches.ts";
 export { runSmallSearch, type SmallSearch } from "./probes/small-search.ts";
-export { describeUnchecked } from "./records/unchecked-text.ts";
+export { describeUnchecked, summarizeUnchecked } from "./records/unchecked-text.ts";
 export { locateError, provideFrameLocator, type StackFrame } from "./requirements/call-sites.ts";
 export { RequirementIds } from "./requirements/requirement-ids.ts";
 export { type SearchScope, scopeOfExploration } from "./searches/search-scope.ts";

@@ -149,10 +149,12 @@ describe("the note on an unfinished search", () => {
 
 it("without growth, the note names a node's random numbers, or else its counter", () => {
   const drawing = [1, 2, 3].map((draws) => ({ ...step("attempts: 0"), draws }));
-  expect(findMultiplier({ node: "coordinator", steps: drawing }, bundle)).toContain("ctx.random() (coordinator.ts:11)");
+  expect(findMultiplier({ node: "coordinator", steps: drawing }, bundle)?.cause).toContain(
+    "ctx.random() (coordinator.ts:11)",
+  );
 
   const counting = [1, 2, 3, 4, 5].map((count) => step(`attempts: ${count}`));
-  expect(findMultiplier({ node: "coordinator", steps: counting }, bundle)).toContain("(coordinator.ts:6,");
+  expect(findMultiplier({ node: "coordinator", steps: counting }, bundle)?.cause).toContain("(coordinator.ts:6,");
 });
 
 it("a message's line is the one that sends its type", () => {

@@ -20,7 +20,7 @@ import {
   describeReplay,
   describeTodo,
   formatPosition,
-  formatUnchecked,
+  listCoverageNotes,
   locateVerdict,
 } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
@@ -110,7 +110,10 @@ export class Scoreboard implements Reporter {
     const skipped = modules.filter((module) => module.meta().firstTodo !== undefined);
     if (reason === "interrupted" || scores.length + skipped.length === 0) return;
 
-    const notes = scores.flatMap(({ records }) => [...listPassedSlips(records), ...formatUnchecked(records)]);
+    const notes = scores.flatMap(({ records }) => [
+      ...listPassedSlips(records),
+      ...listCoverageNotes(records).map((note) => `note: ${note}`),
+    ]);
     for (const { records, target } of scores) notes.push(...(await remarks.describe(records, target)));
     const learnerScores = scores.filter(({ target }) => isLearnerWork(target));
     notes.push(...learnerScores.flatMap(({ exercise }) => describeStarterEdits(root, exercise) || []));

@@ -24,7 +24,7 @@ export class CountdownSystem extends ClusterSystem {
   /** True if ticks that never end were left out, so that the search isn't complete. */
   hasSkippedTicks = false;
   private readonly options: CountdownOptions;
-  private readonly lookahead = new Lookahead(this);
+  private readonly lookahead: Lookahead;
   /** Reactions by local state, timer and way, and the lookaheads that are due for those that aren't known yet. */
   private readonly reactions = new Map<string, Reaction>();
   private dueLookaheads = new Map<string, () => Promise<Reaction>>();
@@ -36,6 +36,7 @@ export class CountdownSystem extends ClusterSystem {
   constructor(cluster: Cluster, options: SystemOptions, countdowns: CountdownOptions) {
     super(cluster, options);
     this.options = countdowns;
+    this.lookahead = new Lookahead(this, countdowns.endlessTickers);
   }
 
   override expire(local: number, timer: number): Reaction | undefined {

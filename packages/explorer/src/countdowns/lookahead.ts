@@ -36,13 +36,14 @@ interface Path {
 export class Lookahead {
   private readonly system: ClusterSystem;
   /** The nodes whose ticks have gone on for longer than a countdown can. */
-  private readonly endlessTickers = new Set<number>();
+  private readonly endlessTickers: Set<string>;
   private longestTicks = 0;
   /** The kinds of firings whose resends or polls have done so. */
   private readonly endlessRetries = new Set<string>();
 
-  constructor(system: ClusterSystem) {
+  constructor(system: ClusterSystem, endlessTickers = new Set<string>()) {
     this.system = system;
+    this.endlessTickers = endlessTickers;
   }
 
   /**
@@ -61,7 +62,8 @@ export class Lookahead {
   async followTicks(local: Local, timer: number): Promise<Step[] | undefined> {
     const path: Path = { steps: [], target: timer };
     const visited = new Set([local]);
-    const limit = this.endlessTickers.has(local.node) ? Math.max(minTicks, 2 * this.longestTicks) : maxTicks;
+    const node = this.system.name(local.node);
+    const limit = this.endlessTickers.has(node) ? Math.max(minTicks, 2 * this.longestTicks) : maxTicks;
 
     while (path.steps.length <= limit) {
       const step = await this.extend(path, local);
@@ -75,7 +77,7 @@ export class Lookahead {
       visited.add(step.after);
     }
 
-    this.endlessTickers.add(local.node);
+    this.endlessTickers.add(node);
     return undefined;
   }
 

@@ -47,6 +47,8 @@ const notEarly = false;
  */
 export class MoveGenerator {
   declare readonly writer: SuccessorWriter;
+  /** True once a timer could have fired with nothing to wait for. */
+  hasBeenQuiet = false;
   declare private readonly system: System;
   declare private readonly budgets: Budgets;
   declare private readonly layout: Layout;
@@ -290,7 +292,10 @@ export class MoveGenerator {
 
     // With nothing to wait for, the timer is on time. That's free, unless the search limits such timeouts too.
     const hasNothingToWaitFor = isQuiet && (this.isForgetless || this.messageCount === 0);
-    if (hasNothingToWaitFor) return writer.availableSlot(budgets.quietTimeouts);
+    if (hasNothingToWaitFor) {
+      this.hasBeenQuiet = true;
+      return writer.availableSlot(budgets.quietTimeouts);
+    }
 
     // The timer would overtake something. If a pause explains that, it isn't a further fault.
     const pauseSlot = writer.availableSlot(this.slotExcusedByPause(process, isQuiet));

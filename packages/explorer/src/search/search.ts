@@ -147,6 +147,10 @@ export class Search {
     return this.canonicalizer !== undefined;
   }
 
+  get hasBeenQuiet(): boolean {
+    return this.generator.hasBeenQuiet;
+  }
+
   get frontierSize(): number {
     return this.frontier.size;
   }

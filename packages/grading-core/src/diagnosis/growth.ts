@@ -54,12 +54,19 @@ type Changes = (Reading & { readonly at: number })[];
 type Code = Pick<TargetCode, "changes" | "limitChecks" | "labels">;
 type LimitCheck = NonNullable<Code["limitChecks"]>[number];
 
-/** What keeps a search from finishing. */
-export interface Growth {
-  /** A sentence with the line that causes it. */
-  readonly text: string;
-  /** The same as a clause. */
+/** Why there are too many states. */
+export interface Cause {
+  /** A clause with the details and the line. */
   readonly cause: string;
+  /** The same in a few words, without the line. */
+  readonly brief: string;
+  readonly location: string | undefined;
+}
+
+/** What keeps a search from finishing. */
+export interface Growth extends Cause {
+  /** The `cause` as a sentence. */
+  readonly text: string;
   /** Where the code compares a value that kept changing with a limit. */
   readonly check: LimitCheck | undefined;
   /** True if only the ids of calls grow. */
@@ -83,14 +90,17 @@ export function findGrowth(
     : (findPiledSleeps(history, code) ?? findChangingPart(history, code, origin));
 }
 
-/** What else multiplies a node's states, if nothing grows without limit. It's a clause, like the `cause` of a growth. */
-export function findMultiplier(history: LongHistory, code: Code): string | undefined {
+/** What else multiplies a node's states, if nothing grows without limit. */
+export function findMultiplier(history: LongHistory, code: Code): Cause | undefined {
   const { node, steps } = history;
   const { fields = "", draws = 0 } = steps.at(-1) ?? {};
   if (isProvided(history, code)) return undefined;
 
   const drawSite = draws > 1 && code.changes({ className: readClassName(fields), method: "random" });
-  if (drawSite) return `${node} keeps calling ctx.random() (${drawSite}), and each number leads to a new state`;
+  if (drawSite) {
+    const cause = `${node} keeps calling ctx.random() (${drawSite}), and each number leads to a new state`;
+    return { cause, brief: "each ctx.random() makes new states", location: drawSite };
+  }
 
   const changingParts = listChanges(steps).filter((changes) => isInOwnCode(changes) && lastOf(changes).name !== "");
   const counters = changingParts.filter((changes) => lastOf(changes).measure === "number");
@@ -112,7 +122,15 @@ function findPiledSleeps({ node, steps }: LongHistory, code: Code): Growth | und
   if (!location) return undefined;
 
   const cause = `${node} starts a ctx.sleep (${location}) before its earlier ones have ended, so they pile up`;
-  return { text: `${cause}.`, cause, check: undefined, isOfCalls: false, isSuspicious: true };
+  return {
+    text: `${cause}.`,
+    cause,
+    brief: "sleeps pile up",
+    location,
+    check: undefined,
+    isOfCalls: false,
+    isSuspicious: true,
+  };
 }
 
 function findChangingPart(history: LongHistory, code: Code, origin: keyof typeof minValues): Growth | undefined {
@@ -141,13 +159,13 @@ function findChangingPart(history: LongHistory, code: Code, origin: keyof typeof
   const check = likeliestFirst.map((changes) => findCheck(changes, code)).find((found) => found !== undefined);
   if (plainest) {
     const isLog = lastOf(plainest).name === "";
-    const cause = isLog ? describeLog(plainest, history, code) : describeChanges(plainest, history, code);
-    return { text: `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`, cause, check, isOfCalls: false };
+    const part = isLog ? describeLog(plainest, history, code) : describeChanges(plainest, history, code);
+    return { ...part, text: `${part.cause.charAt(0).toUpperCase()}${part.cause.slice(1)}.`, check, isOfCalls: false };
   }
 
   if (!readsClock && !repeatsCalls) return undefined;
-  const cause = describeHarnessState(history, readsClock, code);
-  return cause === undefined ? undefined : { text: `${cause}.`, cause, check, isOfCalls: !readsClock };
+  const state = describeHarnessState(history, readsClock, code);
+  return state && { ...state, text: `${state.cause}.`, check, isOfCalls: !readsClock };
 }
 
 function sortPlainestFirst(suspects: readonly Changes[], code: Code): Changes[] {
@@ -185,14 +203,17 @@ function findCheck(changes: Changes, { limitChecks = [] }: Code): LimitCheck | u
 }
 
 /** The clock and the ids of calls are part of a node's state, although no field shows them. */
-function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): string | undefined {
+function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): Cause | undefined {
   const location = code.changes({
     className: readClassName(lastOf(steps).fields),
     method: readsClock ? "now" : "call",
   });
   if (location === undefined) return undefined;
-  if (readsClock) return `${node} reads ctx.now() (${location}), which makes the time part of its state`;
-  return `${node} repeats a ctx.call (${location}), and the id of each call makes a new state`;
+
+  const cause = readsClock
+    ? `${node} reads ctx.now() (${location}), which makes the time part of its state`
+    : `${node} repeats a ctx.call (${location}), and the id of each call makes a new state`;
+  return { cause, brief: `each ${readsClock ? "ctx.now()" : "ctx.call"} makes new states`, location };
 }
 
 function rankName(changes: Changes): number {
@@ -276,16 +297,19 @@ function sizeOf(tree: StateTree): number {
   return "items" in tree ? tree.items.length : 0;
 }
 
-function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Code): string {
+function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Code): Cause {
   const { name, measure, field, place } = lastOf(changes);
   const className = readClassName(lastOf(steps).fields);
   const lastThree = changes.slice(-3).map(({ value }) => value);
   const values = measure === "text" ? "" : `: ${lastThree.join(", then ")}`;
-  const where = field === undefined ? place : describeLocation(code.changes({ className, field }), place);
-  return `the ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing${values} (${where})`;
+
+  const location = field === undefined ? place : code.changes({ className, field });
+  const where = field === undefined ? place : describeLocation(location, place);
+  const cause = `the ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing${values} (${where})`;
+  return { cause, brief: `the ${name} keeps changing`, location };
 }
 
-function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code): string {
+function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code): Cause {
   const last = lastOf(steps);
 
   // The last input may have emptied the log, or added a rare kind of record.
@@ -295,7 +319,8 @@ function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code)
   const { place } = changes.findLast(addsThatType) ?? lastOf(changes);
 
   const location = code.changes({ className: readClassName(last.fields), record: type });
-  return `the log of ${node} kept growing, to ${records.length} records (${describeLocation(location, place)})`;
+  const cause = `the log of ${node} kept growing, to ${records.length} records (${describeLocation(location, place)})`;
+  return { cause, brief: "the log keeps growing", location };
 }
 
 /** Empty for a record without a `type`. */

@@ -43,6 +43,8 @@ export type Account = "searches" | "wasted" | `runs: ${string}`;
 export class WorkBudget {
   /** The stalls (see `long-run.ts`) that have already been tested at length, so that later searches can skip them. */
   readonly extendedStalls = new Set<string>();
+  /** The nodes whose ticks a search has followed in vain, so that later searches needn't. */
+  readonly endlessTickers = new Set<string>();
   /** Multiplies all allowances. A test lowers it, to show that no grade depends on them. */
   readonly scale: number;
   private readonly accounts = new Map<Account, number>();
@@ -118,6 +120,7 @@ export function withoutExtraStates(bound: ExploreOptions["bound"]): NonNullable<
  * Runs a search on a budget. One that uses up its share has the outcome `bounded`.
  *
  * @param minWork the work that the search may do even if the budget is used up
+ * @param maxWork the work that it may do however much is left
  * @param isObsolete stops the search by returning true
  * @param isEndless cuts its share to the minimum by returning true
  */
@@ -125,10 +128,10 @@ export async function exploreWithin(
   budget: WorkBudget,
   cluster: Cluster,
   options: ExploreOptions,
-  { minWork = 0, isObsolete = (): boolean => false, isEndless = (): boolean => false },
+  { minWork = 0, maxWork = Infinity, isObsolete = (): boolean => false, isEndless = (): boolean => false },
 ): Promise<Exploration> {
   const { bound, signal } = options;
-  const share = Math.max(minWork, budget.allowSearch(bound?.states));
+  const share = Math.max(minWork, Math.min(budget.scale * maxWork, budget.allowSearch(bound?.states)));
   const startWork = budget.searched;
   const isSpent = () => budget.searched - startWork > (isEndless() ? budget.scale * minSearchWork : share);
   const isStopped = () => isObsolete() || signal?.aborted === true;

@@ -19,7 +19,7 @@ import type { TestCase } from "../graded-case.ts";
 import { formatCount, sum } from "../numbers.ts";
 import type { Search, SearchLog } from "../searches/search-log.ts";
 import type { SearchScope } from "../searches/search-scope.ts";
-import { describeUnproved } from "../searches/verdict-text.ts";
+import { type BriefCause, describeUnproved, summarizeCause } from "../searches/verdict-text.ts";
 import { type Depth, describeTarget } from "../settings.ts";
 import type { RequirementResult, SearchTime, Status } from "./report.ts";
 import { describeUnchecked } from "./unchecked-text.ts";
@@ -79,6 +79,8 @@ export interface RequirementRecord extends RequirementResult, Omit<Conclusion, "
   readonly notes: readonly string[];
   /** If the code passed but was only tested: a sentence that tells the learner why there's no proof. */
   readonly unproved?: string | undefined;
+  /** The gist of that, if the cause is known. @internal */
+  readonly unprovedCause?: BriefCause | undefined;
   /** For a requirement that passed, the planned checks that couldn't be completed. They cost no points. @internal */
   readonly unchecked?: readonly Unchecked[] | undefined;
   /** A table that the requirement's body returned for the learner to read. Only a passed requirement has one. */
@@ -103,7 +105,7 @@ export function recordOf(
   const { searches, failed } = log;
   const shownSearch = pickShownSearch(status, log);
   const shownRun = shownSearch && runOf(shownSearch);
-  const { unchecked, caveats, unproved } = findGaps(status, log);
+  const { caveats, ...gaps } = findGaps(status, log);
 
   return {
     id: options.id,
@@ -128,9 +130,8 @@ export function recordOf(
     partial: isPartial(graded.depth, log),
     sampled: graded.depth === "sampled" && !searches.every(isExploration),
     steps: shownRun?.steps ?? 0,
-    notes: [...collectNotes(status, log, unproved), ...caveats],
-    unproved,
-    unchecked: unchecked.length > 0 ? unchecked : undefined,
+    notes: [...collectNotes(status, log, gaps.unproved), ...caveats],
+    ...gaps,
     code,
     detail,
     fault,
@@ -141,22 +142,20 @@ export function recordOf(
 }
 
 /** The fine print of a pass. */
-interface Gaps {
-  /** The planned checks that couldn't be completed, as data. */
-  readonly unchecked: readonly Unchecked[];
-  /** Sentences for the report: one for each of those checks, and one if the search froze the clock. */
+interface Gaps extends Pick<RequirementRecord, "unproved" | "unprovedCause" | "unchecked"> {
+  /** Sentences for the report: one for each check that wasn't completed, and one if the search froze the clock. */
   readonly caveats: readonly string[];
-  /** Why the code was only tested, if it was. */
-  readonly unproved: string | undefined;
 }
 
 function findGaps(status: Status, log: SearchLog): Gaps {
-  if (status !== "passed") return { unchecked: [], caveats: [], unproved: undefined };
+  if (status !== "passed") return { caveats: [] };
 
   const unchecked = collectUnchecked(log);
   const verdict = pickTestedSearch(log)?.result.verdict;
   const unproved = verdict && describeUnproved(verdict, { mayReassure: unchecked.length === 0 });
-  return { unchecked, caveats: listCaveats(unchecked, log), unproved };
+  const unprovedCause = verdict && summarizeCause(verdict);
+  const caveats = listCaveats(unchecked, log);
+  return { unproved, unprovedCause, unchecked: unchecked.length > 0 ? unchecked : undefined, caveats };
 }
 
 function listCaveats(unchecked: readonly Unchecked[], { hasFrozenDelays }: SearchLog): string[] {
@@ -182,7 +181,7 @@ function collectUnchecked({ searches, unexceededCounts, code }: SearchLog): Unch
 }
 
 /**
- * Several searches may have been only tested, but the report explains just one. Normally that's the first. If the code
+ * Several searches may have been only tested, but the report explains the first whose cause is known. If the code
  * calls `ctx.sleep` faster than its sleeps end, the early searches may not have noticed yet, so we take the last one
  * that reached its bound.
  */
@@ -190,7 +189,9 @@ function pickTestedSearch({ searches, widening }: SearchLog): Search | undefined
   const tested = searches.filter(({ result }) => result.tested);
   const lastBounded = tested.findLast(({ result }) => result.outcome === "bounded");
   const hasPiledSleeps = widening.piledSleeps.size > 0;
-  return hasPiledSleeps && lastBounded ? lastBounded : tested[0];
+  if (hasPiledSleeps && lastBounded) return lastBounded;
+
+  return tested.find(({ result }) => result.verdict && summarizeCause(result.verdict)) ?? tested[0];
 }
 
 /** The notes of all searches. The "tested, not proved" note appears only once, and only if the requirement passed. */

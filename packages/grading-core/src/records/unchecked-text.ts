@@ -25,6 +25,23 @@ export function describeUnchecked(gap: Unchecked): string {
   }
 }
 
+/** The same in a few words, without the line that is the cause. */
+export function summarizeUnchecked(gap: Unchecked): string {
+  switch (gap.code) {
+    case "witness-not-reached":
+      return `runs with ${gap.witness}`;
+    case "limit-reached":
+      return gap.survey ? "a comparison of all states" : "a very large run";
+    case "faults-skipped":
+      return "some long faults";
+    case "runs-skipped":
+      return "some random runs";
+    case "size-not-exceeded":
+    case "count-not-exceeded":
+      return `whether ${formatCount(gap.count)} is a limit`;
+  }
+}
+
 function describeLimit({
   count,
   location,

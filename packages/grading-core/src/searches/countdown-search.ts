@@ -12,6 +12,9 @@ import type { SearchOptions } from "./search-options.ts";
 
 type CountdownOptions = NonNullable<ExploreOptions["countdowns"]>;
 
+/** If the first search has proved nothing, the second can only find a bug, and does so early. See the README. */
+const workWithoutProof = 300_000;
+
 /** The provided nodes are exempt, because a requirement's budgets are made for them. */
 export function chooseCountdowns(
   mode: CountdownOptions["mode"],
@@ -44,7 +47,14 @@ export async function searchCountdowns(
   const isSettled = first.outcome === "stopped" || first.todos.length > 0 || (isProved && !limitsCountdowns);
   if (!first.hasCountdowns || isSettled) return first;
 
-  const second = await budget.attempt(() => exploreWithin(budget, cluster, options, {}), isBounded);
+  // Following endless ticks takes several times the work that a search gets once others haven't finished.
+  const hasLittleLeft = budget.spent("wasted") > 0;
+  const endlessTickers = new Set(hasLittleLeft ? budget.endlessTickers : []);
+  const joined = { ...options, countdowns: countdowns && { ...countdowns, endlessTickers } };
+
+  const maxWork = isProved ? Infinity : workWithoutProof;
+  const second = await budget.attempt(() => exploreWithin(budget, cluster, joined, { maxWork }), isBounded);
+  for (const node of endlessTickers) budget.endlessTickers.add(node);
   if (second.violation || second.outcome === "stopped" || second.todos.length > 0) return second;
 
   const { missed: _, ...rest } = first;

@@ -43,14 +43,15 @@ export interface Task extends SearchContext {
 
 export async function judge(task: Task): Promise<Verdict> {
   // 1. Prove.
-  const { search, hasSeenAll } = await prove(task);
+  const proof = await prove(task);
+  const { search, hasSeenAll } = proof;
   if (search.violation) return { kind: "refuted", search };
 
   const isCutShort = search.outcome === "stopped" || search.todos.length > 0;
   if (isCutShort || (!hasSeenAll && !mayTestInstead(task))) return { kind: "unfinished", search };
 
   // 2. Refute. A search that has seen every state has left nothing to find.
-  const unproved = hasSeenAll ? undefined : startTesting(task, search);
+  const unproved = hasSeenAll ? undefined : startTesting(task, proof);
   const refutation = unproved && (await refute(unproved));
   if (refutation) return refutation;
 
@@ -64,14 +65,22 @@ function mayTestInstead({ testCase }: Task): boolean {
   return !isOwnTest(testCase) && testCase.graded.depth !== "smoke";
 }
 
+interface AttemptedProof {
+  readonly search: Exploration;
+  readonly hasSeenAll: boolean;
+  /** The work that the first search was allowed, or 0 if it was widened. */
+  readonly exactShare: number;
+}
+
 /**
  * Searches exactly, or widened if values keep growing. If a node has a *countdown*, such as a timeout that it builds
  * from 30 ticks of a timer, a second search takes each countdown as one move. A proof needs both to finish.
  */
-async function prove(task: Task): Promise<{ readonly search: Exploration; readonly hasSeenAll: boolean }> {
+async function prove(task: Task): Promise<AttemptedProof> {
   const { testCase, log, cluster, spec, code } = task;
   const { budget, widening } = log;
 
+  const share = budget.allowSearch(spec.bound?.states);
   const options = { ...task.options, countdowns: chooseCountdowns("find", spec, code) };
   const searchFirst = async () =>
     mayTestInstead(task)
@@ -85,7 +94,7 @@ async function prove(task: Task): Promise<{ readonly search: Exploration; readon
   // A learner's own test reports whether the search that they asked for finished, whatever became of the second one.
   const hasOwnOutcome = isOwnTest(testCase) && isBounded(both) && both.todos.length === 0;
   const search = hasOwnOutcome ? { ...both, outcome: first.outcome } : both;
-  return { search, hasSeenAll: isProved && search.outcome === "exhausted" };
+  return { search, hasSeenAll: isProved && search.outcome === "exhausted", exactShare: isWidened ? 0 : share };
 }
 
 function joinCountdowns({ options, spec, code }: Task): Task["options"] {
@@ -93,12 +102,12 @@ function joinCountdowns({ options, spec, code }: Task): Task["options"] {
 }
 
 /** Code that has neither a bug nor a proof so far. */
-interface Unproved extends Task, Diagnosis {
-  readonly search: Exploration;
+interface Unproved extends Task, AttemptedProof, Diagnosis {
   readonly tester: RandomTester;
 }
 
-function startTesting(task: Task, search: Exploration): Unproved {
+function startTesting(task: Task, proof: AttemptedProof): Unproved {
+  const { search } = proof;
   const { testCase, log, statedCluster, spec, options, code, signal } = task;
   task.showProgress("the search can't finish, so the checker is trying long random runs");
 
@@ -108,7 +117,7 @@ function startTesting(task: Task, search: Exploration): Unproved {
 
   const subject = { cluster: statedCluster, spec, executor: options.executor, code };
   const tester = new RandomTester({ ...subject, result: search, history, budget: log.budget, signal });
-  return { ...task, ...diagnosis, search, tester };
+  return { ...task, ...proof, ...diagnosis, tester };
 }
 
 /** One way to look for a bug in code that can't be proved. Whatever it guesses, only a real run is a counterexample. */
@@ -145,17 +154,26 @@ const refuters: readonly Refuter[] = [
   },
   {
     name: "a search with few timeouts",
-    applies: ({ search, growth }) => isBounded(search) && growth !== undefined,
+    applies: (code) => isBounded(code.search) && code.growth !== undefined && !repeatsFirstSearch(code),
     run: async (code) => {
-      const { log, statedCluster, search, history } = code;
-      const budget = log.budget.for("fewTimeouts");
-
-      // Code *sweeps* if it counts down by comparing its deadlines with the clock at every tick.
-      const sweeps = search.hasCountdowns === true && history?.steps.some(({ readsClock }) => readsClock) === true;
-      return refuteBySearch(await searchFewTimeouts(budget, statedCluster, joinCountdowns(code), { sweeps }));
+      const budget = code.log.budget.for("fewTimeouts");
+      const options = joinCountdowns(code);
+      return refuteBySearch(await searchFewTimeouts(budget, code.statedCluster, options, { sweeps: sweeps(code) }));
     },
   },
 ];
+
+/** Whether the code counts down by comparing its deadlines with the clock at every tick. */
+function sweeps({ search, history }: Unproved): boolean {
+  return search.hasCountdowns === true && history?.steps.some(({ readsClock }) => readsClock) === true;
+}
+
+/** A limit on timeouts that aren't early changes nothing if there were none. Only much more work could then help. */
+function repeatsFirstSearch(code: Unproved): boolean {
+  const { log, spec, search, exactShare } = code;
+  const hasMoreWork = log.budget.for("fewTimeouts").allowSearch(spec.bound?.states) > 1.25 * exactShare;
+  return search.wasNeverQuiet === true && !sweeps(code) && !hasMoreWork;
+}
 
 async function refute(code: Unproved): Promise<Verdict | undefined> {
   for (const { applies, run } of refuters) {

@@ -66,6 +66,24 @@ export function describeUnproved(verdict: Verdict, { mayReassure }: { mayReassur
   return describePass(tests, mayReassure) + (uncheckedGoals.length === 0 ? "" : unchecked);
 }
 
+/** Why code isn't proved, for a note of one line. */
+export interface BriefCause {
+  readonly text: string;
+  readonly location?: string | undefined;
+  /** True if the learner should look at it, since the runs may have missed a bug. */
+  readonly isWarning: boolean;
+}
+
+export function summarizeCause(verdict: Verdict): BriefCause | undefined {
+  if (verdict.kind === "shallow") return { text: "a goal takes more faults than a search has", isWarning: false };
+
+  const { growth, multiplier } = ("tests" in verdict && verdict.tests) || {};
+  if (growth?.check) return { text: "a counter has a limit", location: growth.check.location, isWarning: true };
+
+  const cause = growth ?? multiplier;
+  return cause && { text: cause.brief, location: cause.location, isWarning: growth?.isSuspicious === true };
+}
+
 function describePass({ growth, multiplier, isSuspicious }: PassedTests, mayReassure: boolean): string {
   const passed = "passed with full points";
   if (growth?.check) {
@@ -75,7 +93,7 @@ function describePass({ growth, multiplier, isSuspicious }: PassedTests, mayReas
   }
 
   const opening = isSuspicious || !mayReassure ? passed : `${passed}, and you don't need to change anything`;
-  const cause = growth?.cause ?? multiplier;
+  const cause = (growth ?? multiplier)?.cause;
   if (cause === undefined) return `${opening}: the search was just too large to finish.`;
   return `${opening}; the search didn't finish, and ${cause}.`;
 }

@@ -1,7 +1,7 @@
 /** What the grader has found out about a cluster's code. `plan.ts` decides it, and `verdict-text.ts` words it. */
 import type { Exploration } from "@workbook/explorer";
 import type { Violation } from "@workbook/harness";
-import type { Growth } from "../diagnosis/growth.ts";
+import type { Cause, Growth } from "../diagnosis/growth.ts";
 
 /** Each case has the exhaustive `search` that it rests on, or that was tried first. */
 export type Verdict = { readonly search: Exploration } & (
@@ -56,7 +56,7 @@ export interface PassedTests {
   /** The value that keeps growing. */
   readonly growth: Growth | undefined;
   /** What multiplies the states, if nothing grows. */
-  readonly multiplier: string | undefined;
+  readonly multiplier: Cause | undefined;
   /** True if the runs may well have missed a bug, so the learner mustn't be told that all is well. */
   readonly isSuspicious: boolean;
 }

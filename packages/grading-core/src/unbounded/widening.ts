@@ -212,11 +212,14 @@ function describeOmissions(omissions: ReadonlyMap<string, Omissions>): string {
 
 /** An executor whose results lack the omitted values. */
 function widen(executor: Executor, omissions: ReadonlyMap<string, Omissions>): Executor {
-  const widenResult = (result: StepResult): StepResult => {
-    const omitted = omissions.get(readClassName(result.fields));
-    if (!omitted) return result;
+  const blankers = new Map([...omissions].map(([className, { names }]) => [className, createBlanker(names)]));
 
-    const blank = (text: string) => printState(blankMembers(parseState(text), omitted.names));
+  const widenResult = (result: StepResult): StepResult => {
+    const className = readClassName(result.fields);
+    const omitted = omissions.get(className);
+    const blank = blankers.get(className);
+    if (!omitted || !blank) return result;
+
     return {
       ...result,
       fields: blank(result.effective?.fields ?? result.fields),
@@ -231,6 +234,16 @@ function widen(executor: Executor, omissions: ReadonlyMap<string, Omissions>): E
     };
   };
   return { execute: async (requests) => (await executor.execute(requests)).map(widenResult) };
+}
+
+/** Removes these members from a printed state. It's memoized, because every audit prints the same state again. */
+function createBlanker(names: ReadonlySet<string>): (text: string) => string {
+  const results = new Map<string, string>();
+  return (text) => {
+    const blanked = results.get(text) ?? printState(blankMembers(parseState(text), names));
+    results.set(text, blanked);
+    return blanked;
+  };
 }
 
 /** Timers of equal length may expire in any order, which includes every order that the real lengths allow. */

@@ -15,10 +15,10 @@ import { npmRun } from "../course/shell-folder.ts";
 import { isTestFile } from "../course/source-tests.ts";
 import type { CitedRule, LessonPosition, OfferedHint } from "../feedback/feedback.ts";
 import { findStep, type Steps } from "../feedback/position.ts";
-import { summarizeProof } from "../feedback/proof.ts";
 import { replayCommand } from "./commands.ts";
 
 export { sampleCommand } from "./commands.ts";
+export { listCoverageNotes } from "./coverage-notes.ts";
 
 /**
  * The learner's position after a whole grade: `Steps: 1 ✓  2 ✗  3 ●  4 ·`. It's empty for a lesson without steps. The
@@ -54,15 +54,6 @@ export function formatDebrief({ debrief }: Pick<RequirementRecord, "debrief">): 
   const pad = (cell: string, column: number) =>
     column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column));
   return [debrief.caption, ...rows.map((row) => row.map(pad).join("  "))];
-}
-
-/** One line for each thing that a passed requirement was meant to check, and didn't. */
-export function formatUnchecked(records: readonly RequirementRecord[]): string[] {
-  return records.flatMap((record) =>
-    summarizeProof([record]).unchecked.map(
-      ({ reason }) => `${record.id}: not checked: ${reason} That costs no points.`,
-    ),
-  );
 }
 
 /**

@@ -37,7 +37,7 @@ import {
   describeTodo,
   formatDebrief,
   formatPosition,
-  formatUnchecked,
+  listCoverageNotes,
   listRunRemarks,
   locateRule,
   locateVerdict,
@@ -258,9 +258,9 @@ function listClosingRemarks({ records, target, feedback }: ExerciseGrade): strin
   if (feedback.next === "write")
     return [[...stepLines(feedback), describeTodo(root, feedback.todo, target), todoAdvice].join("\n")];
 
-  const notes = [describeUnproved(records), ...formatUnchecked(records).map(noteLine)];
+  const notes = listCoverageNotes(records).map(noteLine).join("\n");
   const debriefs = records.map((record) => formatDebrief(record).join("\n"));
-  return [...slipLines(summarizeProof(records)), ...notes, ...debriefs];
+  return [...slipLines(summarizeProof(records)), notes, ...debriefs];
 }
 
 /** Where to look next after a failure: its file, any type errors, and the ways to replay its run. */
@@ -285,24 +285,6 @@ export function gradeText(result: Omit<ExerciseResult, "exercise">, typeErrors: 
 /** Says why a grade that is still running takes longer than usual. */
 export function slownessText(cause: string, slips: readonly string[] = []): string {
   return [...slipLines({ slips }), dim(`This grade takes longer than usual: ${cause}`)].join("\n");
-}
-
-/**
- * A search that tries every schedule proves a requirement within its bounds. One that stops early has only tested it.
- * This note lists the requirements that were only tested, with one reason for all of them. It's empty without a reason.
- */
-function describeUnproved(records: Records): string {
-  const unprovedRecords = records.filter(({ complete }) => !complete);
-  const reason = chooseUnprovedReason(unprovedRecords);
-  return reason ? noteLine(`${joinIds(unprovedRecords)}: tested, not proved: ${reason}`) : "";
-}
-
-function chooseUnprovedReason(records: Records): string | undefined {
-  // Prefer a requirement with planned checks that couldn't be completed. Another one's reason may sound reassuring, and
-  // that would be misleading for this one.
-  const incompleteRecord = records.find(({ unchecked }) => unchecked);
-  if (incompleteRecord) return incompleteRecord.unproved ?? "the search did not finish.";
-  return records[0]?.unproved;
 }
 
 /** Names the lesson's step that fails, or else the one that the learner is at. It ends the report of `--all`. */
