@@ -18,6 +18,7 @@ import { hashOfSteps } from "@workbook/token/internal";
 import type { TestCase } from "../graded-case.ts";
 import { formatCount, sum } from "../numbers.ts";
 import type { Search, SearchLog } from "../searches/search-log.ts";
+import type { Debrief } from "../searches/search-options.ts";
 import type { SearchScope } from "../searches/search-scope.ts";
 import { type BriefCause, describeUnproved, summarizeCause } from "../searches/verdict-text.ts";
 import { type Depth, describeTarget } from "../settings.ts";
@@ -42,16 +43,6 @@ export interface Conclusion {
   readonly fault?: Fault | undefined;
   /** Why there was no answer, as a stable code such as `timed-out`. */
   readonly faultCode?: string | undefined;
-}
-
-/** A table that a requirement can return. A passing grade shows it. @inline */
-export interface Debrief {
-  /** The sentence above the table. */
-  readonly caption: string;
-  /** The headings. */
-  readonly columns: readonly string[];
-  /** The cells, row by row. */
-  readonly rows: readonly (readonly string[])[];
 }
 
 /** A requirement's result, with the details that the terminal and the Vitest UI show. */

@@ -6,10 +6,10 @@ import type { Bound, Exploration, Survey } from "@workbook/explorer";
 import type { Always, Cluster, Faults, Goal, SearchResult } from "@workbook/harness";
 import type { Rng, Simulation } from "@workbook/simulator";
 import type { FunctionTest } from "../calls/function-test.ts";
-import type { Debrief } from "../records/record.ts";
 import type { NodeCommand } from "../scripting/script-run.ts";
 import type { Measurement, MeasureOptions } from "../searches/measure-target.ts";
 import type {
+  Debrief,
   FuzzCase,
   FuzzOptions,
   OutlastOptions,

@@ -68,8 +68,8 @@ function mayTestInstead({ testCase }: Task): boolean {
 interface AttemptedProof {
   readonly search: Exploration;
   readonly hasSeenAll: boolean;
-  /** The work that the first search was allowed, or 0 if it was widened. */
-  readonly exactShare: number;
+  /** The work that the first search was allowed, and has done. Absent if it was widened. */
+  readonly exact: { readonly share: number; readonly work: number } | undefined;
 }
 
 /**
@@ -81,12 +81,14 @@ async function prove(task: Task): Promise<AttemptedProof> {
   const { budget, widening } = log;
 
   const share = budget.allowSearch(spec.bound?.states);
+  const startWork = budget.searched;
   const options = { ...task.options, countdowns: chooseCountdowns("find", spec, code) };
   const searchFirst = async () =>
     mayTestInstead(task)
       ? widening.explore(cluster, options, code.labels?.provided ?? [])
       : { exploration: await explore(cluster, options), isWidened: false };
   const { exploration: first, isWidened } = await budget.attempt(searchFirst, (end) => isBounded(end.exploration));
+  const exact = isWidened ? undefined : { share, work: budget.searched - startWork };
 
   const isProved = first.outcome === "exhausted" && !isWidened;
   const both = await searchCountdowns(budget.for("countdowns"), cluster, joinCountdowns(task), { first, isProved });
@@ -94,7 +96,7 @@ async function prove(task: Task): Promise<AttemptedProof> {
   // A learner's own test reports whether the search that they asked for finished, whatever became of the second one.
   const hasOwnOutcome = isOwnTest(testCase) && isBounded(both) && both.todos.length === 0;
   const search = hasOwnOutcome ? { ...both, outcome: first.outcome } : both;
-  return { search, hasSeenAll: isProved && search.outcome === "exhausted", exactShare: isWidened ? 0 : share };
+  return { search, hasSeenAll: isProved && search.outcome === "exhausted", exact };
 }
 
 function joinCountdowns({ options, spec, code }: Task): Task["options"] {
@@ -154,25 +156,26 @@ const refuters: readonly Refuter[] = [
   },
   {
     name: "a search with few timeouts",
-    applies: (code) => isBounded(code.search) && code.growth !== undefined && !repeatsFirstSearch(code),
-    run: async (code) => {
-      const budget = code.log.budget.for("fewTimeouts");
-      const options = joinCountdowns(code);
-      return refuteBySearch(await searchFewTimeouts(budget, code.statedCluster, options, { sweeps: sweeps(code) }));
-    },
+    applies: ({ search, growth }) => isBounded(search) && growth !== undefined,
+    run: refuteWithFewTimeouts,
   },
 ];
 
-/** Whether the code counts down by comparing its deadlines with the clock at every tick. */
-function sweeps({ search, history }: Unproved): boolean {
-  return search.hasCountdowns === true && history?.steps.some(({ readsClock }) => readsClock) === true;
-}
+async function refuteWithFewTimeouts(code: Unproved): Promise<Verdict | undefined> {
+  const { log, statedCluster, spec, search, history, exact } = code;
+  const budget = log.budget.for("fewTimeouts");
+  // Code *sweeps* if it counts down by comparing its deadlines with the clock at every tick.
+  const sweeps = search.hasCountdowns === true && history?.steps.some(({ readsClock }) => readsClock) === true;
 
-/** A limit on timeouts that aren't early changes nothing if there were none. Only much more work could then help. */
-function repeatsFirstSearch(code: Unproved): boolean {
-  const { log, spec, search, exactShare } = code;
-  const hasMoreWork = log.budget.for("fewTimeouts").allowSearch(spec.bound?.states) > 1.25 * exactShare;
-  return search.wasNeverQuiet === true && !sweeps(code) && !hasMoreWork;
+  // A limit on timeouts that aren't early changes nothing if there were none. Only much more work could then help.
+  const hasNoMoreWork = exact !== undefined && budget.allowSearch(spec.bound?.states) <= 1.25 * exact.share;
+  const wouldRepeatFirstSearch = hasNoMoreWork && search.wasNeverQuiet && !sweeps;
+  if (!wouldRepeatFirstSearch)
+    return refuteBySearch(await searchFewTimeouts(budget, statedCluster, joinCountdowns(code), { sweeps }));
+
+  // The later searches get what they would have got after this one.
+  budget.charge("wasted", exact.work);
+  return undefined;
 }
 
 async function refute(code: Unproved): Promise<Verdict | undefined> {

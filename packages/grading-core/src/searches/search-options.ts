@@ -83,3 +83,13 @@ export interface PlayOptions {
   /** Goals that must hold when the script ends. */
   readonly eventually?: readonly Goal[];
 }
+
+/** A table that a requirement can return. A passing grade shows it. */
+export interface Debrief {
+  /** The sentence above the table. */
+  readonly caption: string;
+  /** The headings. */
+  readonly columns: readonly string[];
+  /** The cells, row by row. */
+  readonly rows: readonly (readonly string[])[];
+}
