@@ -47,7 +47,8 @@ for (const [cases, options] of sampleForGate(places, (line) => line.startsWith("
       const edit: [string, string] = [line, `${line} void this.ctx.sleep(5000).then(() => console.warn("slow"));`];
       const report = await grade("02-coordinator-recovery", "constant-vote", "participant.ts", edit);
 
-      expect(report).toMatch(/5 of 5 points.*starts a ctx.sleep \(participant.ts:\d+\) before its earlier ones/);
+      expect(report).toMatch(/starts a ctx.sleep \(participant.ts:\d+\) before its earlier ones/);
+      expect(report).toMatch(/5 of 5 points.*sleeps pile up \(participant.ts:\d+\)/);
       expect(report).not.toContain("need to change");
     },
   );
