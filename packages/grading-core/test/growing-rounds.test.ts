@@ -145,3 +145,22 @@ it("a search stops at a step with hundreds of messages, and leaves the code to t
   const { status, complete, states } = await grade(body, { excusesBursts: true });
   expect({ status, complete, states }).toEqual({ status: "passed", complete: false, states: 2 });
 });
+
+it("where the cap is a rule, a step with hundreds of messages within it is searched to the end", async () => {
+  const fanOut = defineCluster("fan-out", () => ({
+    nodes: {
+      sender: (ctx: Context) => ({
+        onStart() {
+          for (let copy = 0; copy < 250; copy++) ctx.send("receiver", { type: "order" });
+        },
+      }),
+      receiver: () => ({ onOrder() {} }),
+    },
+    inFlightCap: 300,
+  }));
+
+  const record = await createGrader(fanOut)(async ({ explore }) =>
+    expectResult(await explore(fanOut({}), { faults: none })).toHold(),
+  );
+  expect(record).toMatchObject({ status: "passed", complete: true });
+});

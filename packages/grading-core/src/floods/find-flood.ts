@@ -68,8 +68,9 @@ export class Sender {
 
   /** The type of most of its messages. Empty if they have none. */
   get usualType(): string {
-    const [mostFrequent] = [...this.countsByType].sort(([, left], [, right]) => right - left);
-    return mostFrequent?.[0] ?? "";
+    const largestCount = Math.max(...this.countsByType.values());
+    for (const [type, count] of this.countsByType) if (count === largestCount) return type;
+    return "";
   }
 
   get isFlooding(): boolean {

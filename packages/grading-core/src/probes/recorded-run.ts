@@ -240,7 +240,7 @@ class RunChecker {
 }
 
 /**
- * A run may exceed the cap on messages on its way to another violation, and a burst is none. A run that was recorded
+ * A run may exceed the cap on messages before it gets to another violation, and a burst is none. A run that was recorded
  * at the first sign of a flood exceeds no cap, so only its continuation can tell.
  */
 async function judgePastBursts(

@@ -34,7 +34,7 @@ export async function exploreTarget(
   const search = async (executors: readonly TargetExecutor[], searched: readonly Cluster[]) => {
     const task = await prepareTask(
       context,
-      { cluster: firstOf(searched), statedCluster: cluster },
+      { cluster: firstOf(searched), statedCluster: { ...firstOf(searched), inFlightCap: cluster.inFlightCap } },
       options,
       firstOf(executors),
     );

@@ -119,14 +119,15 @@ async function searchUntilBurst<R extends SearchResult>(
 ): Promise<{ readonly result: R } | { readonly roomier: readonly Cluster[] }> {
   const watch = (executor: TargetExecutor) =>
     floods ? watchForFloods(executor, floods.sign, log.floodTolerance[floods.sign]) : executor;
-  const result = await search(executors.map(watch), clusters);
+  const searched = clusters.map((cluster): Cluster => ({ ...cluster, allowsBursts: true }));
+  const result = await search(executors.map(watch), searched);
 
   const { violation } = result;
   const hasShownSign = floods !== undefined && violation?.property === floodSuspicion.rule;
   if (!violation || !(hasShownSign || exceedsBound(testCase, violation))) return { result };
 
   // With the `examine` tool, the run may belong to none of these clusters.
-  const index = clusters.indexOf(brokenIn?.(result) ?? firstOf(clusters));
+  const index = searched.indexOf(brokenIn?.(result) ?? firstOf(searched));
   const cluster = clusters[index];
   if (!cluster) return { result };
 

@@ -14,6 +14,8 @@ export interface ClusterShape {
    * of the course's own exercises excuse a burst that ends by itself.
    */
   readonly inFlightCap: number;
+  /** True if the cap only bounds the searches, which then don't go past a step with hundreds of messages. @internal */
+  readonly allowsBursts?: boolean;
   /** The maximum number of loop iterations and function calls in one step. Default: 200,000. */
   readonly stepLimit?: number;
   /**
