@@ -51,6 +51,7 @@ export {
   exportClass,
   exportFormats,
 } from "./exports/tables.ts";
+export { commentOn } from "./failures/clusters.ts";
 export { type Forgetting, forgetStudent } from "./forget/forget.ts";
 export { type Attack, attacks, type Canaries, withAttack } from "./grade/attacks.ts";
 export * from "./grade/gradebook.ts";
@@ -61,7 +62,6 @@ export { gradersOn, requireQueue } from "./grade/queue.ts";
 export { levelSchema, type Result, Results, resultSchema } from "./grade/results.ts";
 export { fillTables, type Upload } from "./publish/uploads.ts";
 export { writeReport } from "./publish/write-report.ts";
-export { commentOn } from "./report/clusters.ts";
 export { ClassToGrade, type Graders, gradeAll, serveQueue } from "./standings/grade-class.ts";
 export { type ClassData, type Gap, readClass } from "./standings/graded-class.ts";
 export { changeSettings, type SettingsChange } from "./storage/change-settings.ts";

@@ -8,8 +8,8 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createTempFolder } from "@workbook/test-kit";
 import { beforeEach, expect, test } from "vitest";
+import { failureSignature, findClusters } from "../src/failures/clusters.ts";
 import { classFolder, commentOn, Results, readClass } from "../src/index.ts";
-import { failureSignature, findClusters } from "../src/report/clusters.ts";
 import files from "./released/class-8f353e49.json" with { type: "json" };
 
 /** The keys that the release gave to this class's clusters. */

@@ -1,6 +1,6 @@
 /** Messages of the second release map back to the first release's wording, under which comments are stored. */
 import { expect, it } from "vitest";
-import { toOriginalWording } from "../src/report/migrations/comment-keys.ts";
+import { toOriginalWording } from "../src/failures/migrations/comment-keys.ts";
 
 const keep = "keep all state of a node in its fields and its log, not in module variables";
 const kept = "keep all that a node knows in its fields and its log, nothing in module variables";

@@ -10,15 +10,15 @@ import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
 import { createTempFolder, writeFiles } from "@workbook/test-kit";
 import { beforeEach, expect, it } from "vitest";
+import { findClusters } from "../src/failures/clusters.ts";
+import { carryComments } from "../src/failures/regraded-comments.ts";
 import { listAttempts } from "../src/grade/make-gradebook.ts";
 import { resultKey } from "../src/grade/results.ts";
 import { classFolder, lookAt, Results, readClass } from "../src/index.ts";
 import { recordDecision, rememberEarlierResults, updateNotes } from "../src/internal.ts";
 import { publishClass } from "../src/publish/publish.ts";
-import { findClusters } from "../src/report/clusters.ts";
-import { carryComments } from "../src/report/regraded-comments.ts";
+import { readReviewState } from "../src/review/state.ts";
 import { findOrigin } from "../src/standings/grader-changes.ts";
-import { readReviewState } from "../src/transaction/state.ts";
 import files from "./released/class-13672ba3.json" with { type: "json" };
 
 const task = "00-warm-up";

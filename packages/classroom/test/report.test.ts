@@ -5,9 +5,9 @@ import type { Trace } from "@workbook/harness";
 import { encodeCall } from "@workbook/harness/internal";
 import { writeFiles } from "@workbook/test-kit";
 import { expect, test } from "vitest";
+import { failureSignature } from "../src/failures/clusters.ts";
+import { legacySignature } from "../src/failures/migrations/comment-keys.ts";
 import { classFolder, commentOn, writeReport } from "../src/index.ts";
-import { failureSignature } from "../src/report/clusters.ts";
-import { legacySignature } from "../src/report/migrations/comment-keys.ts";
 import { similarPairs } from "../src/report/similarity.ts";
 import { bodyOf, gradedClass, record, task, withoutHighlighting } from "./graded-class.ts";
 

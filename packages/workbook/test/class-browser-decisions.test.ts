@@ -20,8 +20,8 @@ import {
 import { root } from "@workbook/course/internal/installation";
 import { waitUntil, writeFiles } from "@workbook/test-kit";
 import { expect, test, vi } from "vitest";
+import { listUnreviewed, readReviewState } from "../../classroom/src/review/state.ts";
 import { readFilesState } from "../../classroom/src/transaction/files.ts";
-import { listUnreviewed, readReviewState } from "../../classroom/src/transaction/state.ts";
 import { contentsOf } from "../../intake/src/files.ts";
 import { code, course, first, gradebook, onCanvas, stubCourse, type, zip } from "./class-course.ts";
 import { commit, pull, share } from "./class-model/clones.ts";

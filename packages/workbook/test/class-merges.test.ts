@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { readClass } from "@workbook/classroom";
 import { hasGit, writeFiles } from "@workbook/test-kit";
 import { describe, expect, test } from "vitest";
-import { findClusters } from "../../classroom/src/report/clusters.ts";
+import { findClusters } from "../../classroom/src/failures/clusters.ts";
 import { contentsOf } from "../../intake/src/files.ts";
 import { code, course, first, gradebook, onCanvas, secondTask, stubCourse, type, zip } from "./class-course.ts";
 import { commit, pull, share } from "./class-model/clones.ts";

@@ -11,7 +11,7 @@ import { readCheckpoints } from "@workbook/grading/checkpoints";
 import { isTests, starterFolder } from "@workbook/intake";
 import { sha256 } from "../grade/results.ts";
 import type { Original } from "../reasons/reasons.ts";
-import { fingerprintCourse } from "../storage/fingerprint.ts";
+import { fingerprintCourse } from "../records/fingerprint.ts";
 import { type Files, readTexts } from "../storage/read-texts.ts";
 import { describeReleases, earlierReleases, readReleasedFolder } from "./earlier-releases.ts";
 import { hashGrams } from "./fingerprints.ts";

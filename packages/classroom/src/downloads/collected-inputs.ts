@@ -1,8 +1,8 @@
 /** Tells whether collecting a class's downloads again could change anything. */
 import { lstatSync } from "node:fs";
 import { type ClassFolder, listArrivals, readClassSettings } from "@workbook/intake/internal";
+import { fingerprint, fingerprintCourse } from "../records/fingerprint.ts";
 import { hashRecords, readLocalFiles, updateLocalFiles } from "../records/local-files.ts";
-import { fingerprint, fingerprintCourse } from "../storage/fingerprint.ts";
 
 export function markCollected(root: string, folder: ClassFolder): void {
   updateLocalFiles(folder, { collected: describeInputs(root, folder) });

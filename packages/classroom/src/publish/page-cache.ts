@@ -10,10 +10,10 @@ import { knownOriginals } from "../copies/copies.ts";
 import { withConcealment } from "../feedback/concealment.ts";
 import { sha256 } from "../grade/results.ts";
 import type { Original } from "../reasons/reasons.ts";
+import { fingerprint, fingerprintCourse } from "../records/fingerprint.ts";
 import type { Report } from "../report/page.ts";
 import { getStanding } from "../standings/graded-class.ts";
 import { listLineComments } from "../standings/line-comments.ts";
-import { fingerprint, fingerprintCourse } from "../storage/fingerprint.ts";
 
 const indexSchema = z.object({
   /** By key: the size and date of the file that has the page, and for an archive, where in it. */

@@ -14,6 +14,8 @@ import { type IdenticalWork, listIdenticalWork } from "../copies/identical-work.
 import { recordDeadlines } from "../downloads/download-times.ts";
 import { fillKeptTables } from "../exports/kept-tables.ts";
 import { addValue, indexCells, outdatesExport } from "../exports/platform-edits.ts";
+import { findClusters } from "../failures/clusters.ts";
+import { carryComments } from "../failures/regraded-comments.ts";
 import { findLastOnTime } from "../feedback/concealment.ts";
 import { type Grade, type Gradebook, gradebookSchema } from "../grade/gradebook.ts";
 import { createLookup, withFinalPoints } from "../grade/make-gradebook.ts";
@@ -28,8 +30,6 @@ import {
 } from "../records/local-files.ts";
 import { isAccepted, type Note, updateNotes } from "../records/notes.ts";
 import { type PublishedGrade, readPublished, updatePublished } from "../records/published.ts";
-import { findClusters } from "../report/clusters.ts";
-import { carryComments } from "../report/regraded-comments.ts";
 import { loadSolutionsPages } from "../report/solutions-page.ts";
 import {
   type ClassData,

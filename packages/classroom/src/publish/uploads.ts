@@ -26,10 +26,10 @@ import {
   listExportFiles,
   renderExports,
 } from "../exports/tables.ts";
+import { findClusters } from "../failures/clusters.ts";
 import { createLookup } from "../grade/make-gradebook.ts";
 import { updateLocalFiles } from "../records/local-files.ts";
 import { readPublished, recordTableHashes } from "../records/published.ts";
-import { findClusters } from "../report/clusters.ts";
 import { type ClassData, readClass } from "../standings/graded-class.ts";
 import { isNewerThanLastRun } from "../standings/migrations/unrecorded-grades.ts";
 import { saveDurably } from "../storage/save-durably.ts";

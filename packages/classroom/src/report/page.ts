@@ -1,8 +1,8 @@
 /** HTML templates for the report. Each page is one self-contained file, in which all outside text is escaped. */
 import { escapeHtml } from "@workbook/diagram/internal";
+import type { Cluster } from "../failures/clusters.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { bundleScript, bundleStyle } from "./assets.ts";
-import type { Cluster } from "./clusters.ts";
 
 export interface Report {
   /** The course's folder. */

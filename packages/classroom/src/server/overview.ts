@@ -6,10 +6,10 @@ import { listPersonalPages } from "../publish/feedback-archives.ts";
 import { renderKey } from "../report/controls/form.ts";
 import { type Html, html, type Report, studentLinks } from "../report/page.ts";
 import { formatPath } from "../report/widgets.ts";
+import { listDraftedStudents } from "../review/drafts.ts";
+import { listUnreviewed } from "../review/state.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { type FilesState, readFilesState } from "../transaction/files.ts";
-import { listUnreviewed } from "../transaction/state.ts";
-import { listDraftedStudents } from "./drafts.ts";
 
 export function renderOverview(report: Report): Html {
   return html`<div class="overview" data-live><div><h2>Review</h2>${renderProgress(report.data)}</div>

@@ -7,13 +7,13 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { classFolder } from "@workbook/intake";
 import * as z from "zod";
 import { loadSolutionsPages } from "../report/solutions-page.ts";
+import { decisionSchema } from "../review/decision.ts";
+import { changeDraft, draftChangeSchema, readDrafts } from "../review/drafts.ts";
+import { listEarlierComments } from "../review/state.ts";
 import { requireMerged } from "../storage/git-files.ts";
 import { decide } from "../transaction/decide.ts";
-import { decisionSchema } from "../transaction/decision.ts";
 import { type FilesState, readFilesState, writeFiles } from "../transaction/files.ts";
 import { describeNotice, Refusal } from "../transaction/notices.ts";
-import { listEarlierComments } from "../transaction/state.ts";
-import { changeDraft, draftChangeSchema, readDrafts } from "./drafts.ts";
 import { locateUpload } from "./overview.ts";
 import { ServedReport } from "./served-report.ts";
 

@@ -1,15 +1,16 @@
 /** A report that follows its class as that changes, and renders each page when it's asked for. */
+
+import type { Cluster } from "../failures/clusters.ts";
 import { classPage } from "../report/class/class-page.ts";
 import { type Misconception, summarizeTask } from "../report/class/summary.ts";
-import type { Cluster } from "../report/clusters.ts";
 import { debriefPage } from "../report/debrief/debrief-page.ts";
 import { listTopics } from "../report/debrief/topics.ts";
 import { getMaterials } from "../report/materials.ts";
 import type { Report } from "../report/page.ts";
 import { similarityPage } from "../report/similarity.ts";
 import { groupPage, studentPage } from "../report/submission/student-page.ts";
+import { listUnreviewed, openClass } from "../review/state.ts";
 import { findGroups } from "../standings/groups.ts";
-import { listUnreviewed, openClass } from "../transaction/state.ts";
 import { renderOverview } from "./overview.ts";
 
 export class ServedReport implements Report {

@@ -14,10 +14,10 @@ import {
   updateLocalFiles,
 } from "../records/local-files.ts";
 import { updateNotes } from "../records/notes.ts";
+import type { Decision, DecisionOf } from "../review/decision.ts";
 import { type ClassData, exportedPoints, getStanding, readClass } from "../standings/graded-class.ts";
 import { requireMerged, writeGitFiles } from "../storage/git-files.ts";
 import { lockFileOf, withLock } from "../storage/lock-class.ts";
-import type { Decision, DecisionOf } from "./decision.ts";
 import { type Notice, Refusal } from "./notices.ts";
 import { type Proposal, propose } from "./proposals.ts";
 import { takeSnapshot } from "./snapshot.ts";

@@ -4,8 +4,8 @@ import { plural } from "@workbook/harness/internal";
 import { quotePath } from "@workbook/launcher/internal/paths";
 import { abbreviateTask } from "../downloads/store-download.ts";
 import { describeEditedTable } from "../publish/uploads.ts";
+import { maxCommentLength } from "../review/decision.ts";
 import { describeHolder, type Holder } from "../storage/lock-class.ts";
-import { maxCommentLength } from "./decision.ts";
 
 /** A grade, with its student's name. */
 type Whose = { name: string; task: string };

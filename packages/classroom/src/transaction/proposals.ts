@@ -9,6 +9,7 @@ import {
   unique,
 } from "@workbook/intake/internal";
 import { readSubmissions } from "../downloads/submission-times.ts";
+import { type Cluster, commentOn, findClusters, selectClusters } from "../failures/clusters.ts";
 import { addOverride, pointsGiven, readOverrides } from "../grade/gradebook.ts";
 import { listAttempts, roundPoints } from "../grade/make-gradebook.ts";
 import { isSameReason } from "../reasons/reasons.ts";
@@ -23,15 +24,14 @@ import {
   withManualTime,
 } from "../records/notes.ts";
 import { type LineEntry, type Mark, readMarks } from "../records/review-logs.ts";
-import { type Cluster, commentOn, findClusters, selectClusters } from "../report/clusters.ts";
+import { type Decision, type DecisionOf, maxCommentLength } from "../review/decision.ts";
+import { joinComments, readReviewState } from "../review/state.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { listRecipients, readRegister, versionOf } from "../standings/line-comments.ts";
 import { changeSettings } from "../storage/change-settings.ts";
 import { appendToLog, timeAfter } from "../storage/log-file.ts";
 import { readTexts } from "../storage/read-texts.ts";
-import { type Decision, type DecisionOf, maxCommentLength } from "./decision.ts";
 import { type Notice, Refusal } from "./notices.ts";
-import { joinComments, readReviewState } from "./state.ts";
 
 export interface Context {
   readonly folder: ClassFolder;

@@ -1,6 +1,6 @@
 /** The script of a served page. It opens the forms, sends decisions, and then shows what they have changed. */
 import "./page-with-runs.ts";
-import type { Decision } from "../../transaction/decision.ts";
+import type { Decision } from "../../review/decision.ts";
 import { call, showFailure, showStatus } from "./review/connection.ts";
 import { loadDrafts } from "./review/drafts.ts";
 import { openForm, showDrafts } from "./review/editor.ts";

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { firstOf, plural } from "@workbook/harness/internal";
-import type { Cluster } from "../clusters.ts";
+import type { Cluster } from "../../failures/clusters.ts";
 import { createFailureForm, listStudents } from "../controls/comment-forms.ts";
 import { renderFormButton } from "../controls/form.ts";
 import { renderCodeSpans, renderComment } from "../markup.ts";

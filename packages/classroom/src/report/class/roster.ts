@@ -2,8 +2,8 @@
 
 import type { Look } from "../../attention/needs-attention.ts";
 import { joinParts } from "../../feedback/results-files.ts";
+import { listUnreviewed } from "../../review/state.ts";
 import type { Standing } from "../../standings/graded-class.ts";
-import { listUnreviewed } from "../../transaction/state.ts";
 import { listCauses } from "../causes.ts";
 import { type Html, html, type Report } from "../page.ts";
 import { latenessText } from "../submission/score.ts";

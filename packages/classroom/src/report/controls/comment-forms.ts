@@ -1,10 +1,10 @@
 /** The forms for the three kinds of comment. Each says who will read it. */
 import { plural } from "@workbook/harness/internal";
 import { unique } from "@workbook/intake/internal";
+import type { Cluster } from "../../failures/clusters.ts";
+import { readReviewState, versionOfClusters } from "../../review/state.ts";
 import type { ClassData, Standing } from "../../standings/graded-class.ts";
 import { type LineComment, listRecipients } from "../../standings/line-comments.ts";
-import { readReviewState, versionOfClusters } from "../../transaction/state.ts";
-import type { Cluster } from "../clusters.ts";
 import { commentField, type Form } from "./form.ts";
 
 type GradeKey = Pick<Standing, "student" | "task">;

@@ -4,8 +4,8 @@
  */
 import { realpathSync } from "node:fs";
 import { sha256 } from "../../grade/results.ts";
+import type { Decision } from "../../review/decision.ts";
 import type { ClassData } from "../../standings/graded-class.ts";
-import type { Decision } from "../../transaction/decision.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 
 export interface Form {

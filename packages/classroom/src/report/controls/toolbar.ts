@@ -2,10 +2,10 @@
 import { findUpload, zoneOf } from "@workbook/intake/internal";
 import { DateTime } from "luxon";
 import type { Look } from "../../attention/needs-attention.ts";
+import { listUnreviewed, readReviewState } from "../../review/state.ts";
 import type { ClassData, Standing } from "../../standings/graded-class.ts";
 import { listRecipients } from "../../standings/line-comments.ts";
 import { findPlatformSource } from "../../tables/worksheet.ts";
-import { listUnreviewed, readReviewState } from "../../transaction/state.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 import { createCommentForm } from "./comment-forms.ts";
 import { type Form, renderDecisionButton, renderFormButton } from "./form.ts";

@@ -5,7 +5,7 @@
  * A draft that the server has is never overwritten, but replaced by one with a new id. So two tabs that resume the same
  * draft end up with one each.
  */
-import type { DraftChange } from "../../../server/drafts.ts";
+import type { DraftChange } from "../../../review/drafts.ts";
 import type { Form } from "../../controls/form.ts";
 import { call, disconnection, pathInReport, showFailure, showStatus, status } from "./connection.ts";
 

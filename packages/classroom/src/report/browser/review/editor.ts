@@ -1,5 +1,5 @@
 /** The one form that is open: below the lines that it's about, or else in a corner. Closing it keeps its draft. */
-import type { Decision } from "../../../transaction/decision.ts";
+import type { Decision } from "../../../review/decision.ts";
 import type { Field, Form } from "../../controls/form.ts";
 import { createElement } from "../code-pane.ts";
 import { reveal } from "../tabs.ts";

@@ -1,5 +1,5 @@
 /** Saves a decision, and updates the page in place, so that its run and its code stay where they are. */
-import type { Decision } from "../../../transaction/decision.ts";
+import type { Decision } from "../../../review/decision.ts";
 import { listLines } from "../code-pane.ts";
 import { call, showStatus } from "./connection.ts";
 

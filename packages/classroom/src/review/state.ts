@@ -1,12 +1,12 @@
 /** Reads what has been decided so far. Each value has a version, which a decision names to say what it replaces. */
 import { classFolder, grouped, hashFile, readClassSettings, type Student } from "@workbook/intake/internal";
 import { lookAt } from "../attention/needs-attention.ts";
+import { type Cluster, findClusters } from "../failures/clusters.ts";
 import { createLookup } from "../grade/make-gradebook.ts";
 import { describeReason } from "../reasons/reasons.ts";
 import { hashRecords } from "../records/local-files.ts";
 import { findManualTime } from "../records/notes.ts";
 import { readMarks } from "../records/review-logs.ts";
-import { type Cluster, findClusters } from "../report/clusters.ts";
 import { type ClassData, readClass } from "../standings/graded-class.ts";
 import { listLineComments, versionOf } from "../standings/line-comments.ts";
 
