@@ -86,6 +86,26 @@ describe("a grading worksheet", () => {
     expect(fill(worksheet.replace("Ja", word)).cells.map(({ isLocked }) => isLocked)).toEqual([true, false, false]);
   });
 
+  test.each([
+    ["a marking workflow", "Grade,Maximum,Workflow,Changeable", ",20.00,In marking"],
+    ["a marker", "Marker,Grade,Maximum,Workflow,Changeable", "Tom Ek,,20.00,Released"],
+    [
+      "a numbered group and a marker",
+      "Cut-off,Group,Marker,Grade,Maximum,Workflow,Changeable",
+      "-,3,Tom,,20.00,Released",
+    ],
+    ["a group", "Group,Grade,Maximum,Changeable", "No,,20.00"],
+  ])("with %s has its grades and its locks found", (_, titles, cells) => {
+    const table = fill(`Identifier,Full name,Status,${titles},Modified (submission),Modified (grade),Comment,Note
+Participant 71,Ann Lee,Submitted,${cells},No,"Monday, 9 March 2020, 12:00 PM",-,7,No
+Participant 73,Cyd Day,Submitted,${cells},Yes,"Monday, 9 March 2020, 12:00 PM",-,7,No\n`);
+
+    expect(table.cells).toMatchObject([
+      { after: "17", isLocked: true, column: { name: "Grade" } },
+      { after: "0", isLocked: false },
+    ]);
+  });
+
   test("can have empty rows, which a spreadsheet adds", () => {
     const table = fill(`${worksheet},,,,,,,\n\n , ,\n`);
     expect(table.text.split("\n")).toHaveLength(worksheet.split("\n").length);

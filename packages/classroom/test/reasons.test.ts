@@ -85,7 +85,7 @@ test("each reason has a sentence and a next step", () => {
     is late according to its file dates, which Canvas does not confirm → look up the time on your platform, and enter it with --handed-in
     counts as 1 day late, which is only a lower bound: that is when it was packed, and Canvas does not say when it was uploaded → look up the time on your platform, and enter it with --handed-in
     counts as 1 day late, which is only a lower bound: the upload is not in your download of 2026-12-08, so it was at least 7 days late → look up the time on your platform, and enter it with --handed-in
-    the upload has 20 instead of 22, because Moodle's worksheet accepts no grade above the maximum → add the extra credit in Moodle's gradebook
+    the upload has 20 instead of 22, because Moodle's import accepts no grade above the maximum → add the extra credit in Moodle's gradebook
     the branch fix has newer work, from 2026-12-03, which was not graded → if it counts, check it out, and run the command again
     has 100% of the code of the reference, which is public → compare the code on the student's page, and ask the student about it; hints and checkpoints reveal code of the reference too
     has 91% of the code of the alternative solution table-of-states, which is public → compare the code on the student's page, and ask the student about it; hints and checkpoints reveal code of the reference too

@@ -23,6 +23,7 @@ import {
   zip,
 } from "./class-course.ts";
 import { commit, git, pull, share } from "./class-model/clones.ts";
+import { importTable } from "./class-model/importers.ts";
 import { inThisProcess } from "./command.ts";
 
 stubCourse();
@@ -210,4 +211,45 @@ test("a second table is deleted once it isn't needed", async () => {
   download(future, { "Grades (1).csv": gradebook(["20", "20", "20"]) });
   await update();
   expect(listTables()).toEqual(["canvas-gradebook.csv"]);
+});
+
+const moodleGradebook = platforms[2]!;
+const listImported = (table: string) => importTable("moodle", table).map(({ text }) => text);
+
+test("extra credit is capped and listed for Moodle's gradebook, until a download has it", async () => {
+  const { download, update, read, listRows } = await gradedClass(["", "", ""], moodleGradebook);
+  const capped = await update(...setPoints("Ann Lee", "22/20"));
+  expect(listImported(read("exports/moodle-gradebook.csv"))).toEqual(["20", "20", "20"]);
+  expect(capped.reasons()[0]).toContainEqual({ code: "upload-capped", points: 22, max: 20 });
+
+  download(future, { "Grades (1).csv": moodleGradebook.toTable(["22.00", "20", "20"]) });
+  expect([(await update()).look, listRows()]).toEqual([[], []]);
+});
+
+test("--format moodle caps extra credit, and names the student in every run", async () => {
+  const { update, read } = await gradedClass(["", "", ""]);
+  const { problems } = await update(...setPoints("Ann Lee", "22/20"), "--format", "moodle");
+
+  expect(read("exports/moodle.csv")).toMatch(/^.*Ann.*,20$/m);
+  expect(problems).toEqual([expect.stringMatching(/Ann.*20 instead of 22/)]);
+  expect((await update()).problems).toEqual(problems);
+});
+
+test("Moodle's gradebook gets a decimal point, also between semicolons", async () => {
+  const toTable = (grades: readonly string[]) => moodleGradebook.toTable([...grades]).replaceAll(",", ";");
+  const { update, read } = await gradedClass(["-", "-", "-"], { ...moodleGradebook, toTable });
+  await update(...setPoints("Ann Lee", "8.5/20"));
+  expect(read("exports/moodle-gradebook.csv")).toContain("Ann Lee;8.5\n");
+});
+
+test("a grade that a worksheet shows as locked gets its own table for Moodle's gradebook", async () => {
+  const { download, update, read } = await gradedClass(["", "", ""], moodleGradebook);
+  download(12, { "Grades-DS-Warm-up-7.csv": worksheet([{}, {}, {}]).replace("Yes", "No") });
+  const { reasons } = await update();
+
+  const stateOf = ({ student }: { student: number }) => ({ isLocked: student === 0, modifiedAt: 0 });
+  const writes = importTable("moodle", read("exports/moodle-gradebook.csv"), stateOf);
+  expect(writes.map(({ student }) => student)).toEqual([1, 2]);
+  expect(read("exports/moodle-gradebook-2.csv")).toContain("Ann Lee,20");
+  expect(reasons()).toEqual([[{ code: "upload-locked", after: "20" }], [], []]);
 });

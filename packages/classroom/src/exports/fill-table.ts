@@ -34,7 +34,7 @@ import {
 export interface FilledColumn {
   readonly task: string;
   readonly column: string;
-  /** Grades that were lowered to the maximum, because the platform would skip them. Absent if there are none. */
+  /** Grades that were lowered to the maximum, because the platform would reject them. Absent if there are none. */
   readonly capped?: readonly { readonly student: string; readonly points: number; readonly max: number }[];
 }
 
@@ -72,8 +72,16 @@ export interface FilledCell {
   /** The download has a status such as "Needs Grading" instead of a grade. */
   readonly isUngraded: boolean;
   readonly isLocked: boolean;
+  /** Another table shows a lock that this one doesn't. */
+  readonly mayBeLocked?: boolean;
   readonly column: Column;
 }
+
+/**
+ * Moodle's gradebook takes nothing from a table with one grade above the maximum, or with a decimal comma that its
+ * user's language doesn't have [public/grade/import/csv/classes/load_data.php of github.com/moodle/moodle].
+ */
+const moodleRules = { decimal: ".", rejectsExtraCredit: true };
 
 /**
  * Writes a class's grades into a platform's gradebook.
@@ -82,7 +90,8 @@ export interface FilledCell {
 export function fillGradebook(data: ClassData, kind: GradebookKind, file: string, tell: Log): FilledTable {
   const { name: platform, gradebook: form }: { name: string; gradebook: GradebookForm } = platforms[kind];
   const table = readDownloaded(file);
-  const assignments = findAssignmentColumns(table, form);
+  const rules = kind === "moodle" ? moodleRules : {};
+  const assignments = findAssignmentColumns(table, form).map((column) => ({ ...column, ...rules }));
   rejectDates(table, assignments);
 
   const choices = new Map(listConfiguredColumns(data.settings));
@@ -193,7 +202,7 @@ function fillColumn(
   column: Column,
   students: ReadonlyMap<string[], string>,
 ): FilledColumn & Pick<FilledTable, "cells"> {
-  const { index, name, limit = "", decimal, skipsExtraCredit } = column;
+  const { index, name, limit = "", decimal, rejectsExtraCredit } = column;
   if (limit !== "" && parseNumber(limit) === undefined)
     throw new Error(`${table.file}: ${name} is out of "${limit}", which is not a number; export the gradebook again`);
 
@@ -206,9 +215,11 @@ function fillColumn(
     const { before, isUngraded } = parseCell(row[index] ?? "");
     const isExcused = excusedMark.test(before.trim());
     let points = isExcused ? undefined : exportedPoints(getStanding(data, student, task), outOf);
-    if (skipsExtraCredit && points !== undefined && points > outOf) {
-      capped.push({ student, points, max: outOf });
-      points = outOf;
+    // If the table has no maximum, a higher grade in it shows that the platform accepts that much.
+    const max = limit === "" ? Math.max(outOf, parseNumber(before) ?? 0) : outOf;
+    if (rejectsExtraCredit && points !== undefined && points > max) {
+      capped.push({ student, points, max });
+      points = max;
     }
 
     // Keep the same number in another format, such as `17.00`.

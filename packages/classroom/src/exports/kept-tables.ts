@@ -4,7 +4,7 @@ import { classFolder, platforms } from "@workbook/intake/internal";
 import { downloadsOf } from "../downloads/store-download.ts";
 import type { ClassData } from "../standings/graded-class.ts";
 import { gradebookKinds } from "../tables/downloaded-table.ts";
-import { type FilledTable, fillGradebook, fillWorksheet } from "./fill-table.ts";
+import { type FilledCell, type FilledTable, fillGradebook, fillWorksheet } from "./fill-table.ts";
 
 export interface KeptTable extends FilledTable {
   /** Instructions for the upload. */
@@ -39,7 +39,20 @@ export function fillKeptTables(data: ClassData) {
   for (const { task, table, at } of sheets.values())
     if (task) add(worksheetImport, at, () => fillWorksheet(data, task, table.file, tell));
 
-  return { filled: filled.map((table) => withoutOutdatedCells(table, filled)), problems };
+  const current = filled.map((table) => withoutOutdatedCells(table, filled));
+  return { filled: current.map((table) => withWorksheetLocks(table, current)), problems };
+}
+
+/**
+ * Moodle's gradebook doesn't export its locks. A worksheet shows them, but an override looks the same there, and the
+ * gradebook's import does replace that.
+ */
+function withWorksheetLocks(table: KeptTable, tables: readonly KeptTable[]): KeptTable {
+  if (table.file !== "moodle-gradebook.csv") return table;
+
+  const keyOf = ({ student, task }: FilledCell) => `${student} ${task}`;
+  const locked = new Set(tables.flatMap(({ cells }) => cells.filter(({ isLocked }) => isLocked).map(keyOf)));
+  return { ...table, cells: table.cells.map((cell) => ({ ...cell, mayBeLocked: locked.has(keyOf(cell)) })) };
 }
 
 /** Without that option, Moodle silently skips every student whom an earlier upload gave a grade or feedback. */

@@ -60,12 +60,16 @@ function differsFromExport(record: PublishedGrade | undefined, cell: Cell): bool
 
 /**
  * Splits the changes into as few tables as have no other cells. A table has a cell for each of its students and tasks,
- * so only tasks with the same students share one.
+ * so only tasks with the same students share one. Cells that may be locked come last, in tables of their own, because
+ * one locked grade makes Moodle's gradebook reject the whole table.
  */
 export function splitIntoTables(changes: readonly FilledCell[]): FilledCell[][] {
-  const columns = [...grouped(changes, ({ task }) => task).values()];
-  const tables = grouped(columns, (cells) => JSON.stringify(cells.map(({ student }) => student)));
-  return [...tables.values()].map((table) => table.flat());
+  const parts = [changes.filter((cell) => !cell.mayBeLocked), changes.filter((cell) => cell.mayBeLocked)];
+  return parts.flatMap((part) => {
+    const columns = [...grouped(part, ({ task }) => task).values()];
+    const tables = grouped(columns, (cells) => JSON.stringify(cells.map(({ student }) => student)));
+    return [...tables.values()].map((table) => table.flat());
+  });
 }
 
 /** Adds a newly published value to a grade's record, along with what the platform has now. */
@@ -108,6 +112,7 @@ function shows({ before, column }: Cell, { points, worth }: Value): boolean {
   if (points === null || shown === undefined) return points === null && before === "";
 
   const outOf = parseNumber(column.limit ?? "") || worth;
-  const share = column.skipsExtraCredit ? Math.min(1, points / worth) : points / worth;
-  return Math.abs(shown / outOf - share) < 0.005 / outOf + 0.005 / worth;
+  const showsShare = (share: number) => Math.abs(shown / outOf - share) < 0.005 / outOf + 0.005 / worth;
+  const mayBeCapped = column.rejectsExtraCredit === true && points > worth;
+  return showsShare(points / worth) || (mayBeCapped && showsShare(1));
 }

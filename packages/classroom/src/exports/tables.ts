@@ -15,6 +15,7 @@ import { create } from "xmlbuilder2";
 import { withConcealment } from "../feedback/concealment.ts";
 import { gradescopeResults, prairieLearnResults, type VisibleRecord } from "../feedback/results-files.ts";
 import { roundPoints } from "../grade/make-gradebook.ts";
+import { describeReason } from "../reasons/reasons.ts";
 import { readLocalFiles } from "../records/local-files.ts";
 import { recordTableHashes } from "../records/published.ts";
 import {
@@ -116,7 +117,20 @@ export function renderExports(data: ClassData, forms: ReadonlyMap<ExportFormat, 
   return {
     files: [...forms].flatMap(([format, form]) => formats[format](data, form)),
     empty: listStandings(data).flatMap(({ student, task, gap }) => (gap ? { student, task, why: gap } : [])),
+    problems: forms.has("moodle") ? describeExtraCredit(data) : [],
   };
+}
+
+function describeExtraCredit(data: ClassData): string[] {
+  return listStandings(data).flatMap((standing) => {
+    const { student, name, task } = standing;
+    const points = exportedPoints(standing) ?? 0;
+    const max = worthOf(data, task);
+    if (points <= max) return [];
+
+    const { why, next } = describeReason({ code: "upload-capped", points, max });
+    return `moodle.csv: ${name} (${student}), ${task}: ${why}; ${next}`;
+  });
 }
 
 /** Matches `FORMAT/TASK/STUDENT/results.json`. */
@@ -228,14 +242,18 @@ function gradeTable(data: ClassData, form?: CsvForm): string {
   return renderTable(columns, listStandings(data), { ...form, marked: true });
 }
 
-/** A table for Moodle's gradebook import. The instructor maps its columns there. */
+/** A table for Moodle's gradebook import, which one grade above the maximum would fail. The instructor maps its columns. */
 function moodleTable(data: ClassData, form?: CsvForm): string {
   const people: Columns<Student> = {
     "Full name": ({ name }) => name,
     "ID number": ({ id }) => id,
     "Email address": ({ email }) => email,
   };
-  return renderTable({ ...people, ...taskColumns(data) }, data.students, form);
+  const cellOf = (id: string, task: string) => {
+    const points = exportedPoints(getStanding(data, id, task));
+    return points && Math.min(points, worthOf(data, task));
+  };
+  return renderTable({ ...people, ...taskColumns(data, cellOf) }, data.students, form);
 }
 
 /** A table for Canvas's gradebook import. The second row has each assignment's maximum points. */
@@ -252,13 +270,15 @@ export function canvasTable(data: ClassData, form?: CsvForm): string {
   };
 
   const limits = { id: "", name: "    Points Possible" };
-  return renderTable({ ...people, ...taskColumns(data, data.excuseFor) }, [limits, ...data.students], form);
+  const cellOf = (id: string, task: string) =>
+    id === limits.id
+      ? worthOf(data, task)
+      : (data.excuseFor(id, task)?.mark ?? exportedPoints(getStanding(data, id, task)));
+  return renderTable({ ...people, ...taskColumns(data, cellOf) }, [limits, ...data.students], form);
 }
 
-/** A column for each task. A row without a student has the full points. */
-function taskColumns(data: ClassData, excuseFor?: ClassData["excuseFor"]): Columns<Student> {
-  const cellOf = (id: string, task: string) =>
-    id === "" ? worthOf(data, task) : (excuseFor?.(id, task)?.mark ?? exportedPoints(getStanding(data, id, task)));
+/** A column for each task. */
+function taskColumns(data: ClassData, cellOf: (id: string, task: string) => Cell): Columns<Student> {
   return Object.fromEntries(data.tasks.map((task) => [task, ({ id }) => cellOf(id, task)]));
 }
 

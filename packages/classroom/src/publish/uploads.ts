@@ -83,7 +83,8 @@ export function stageExports(options: FeedbackOptions & { readonly formats?: For
   }
 
   const forms: Formats = new Map([["grades", undefined], ...listExported(data.dir), ...(options.formats ?? [])]);
-  const { files, empty } = renderExports(data, forms);
+  const { files, empty, problems: formatProblems } = renderExports(data, forms);
+  problems.push(...formatProblems);
   for (const [path, text] of files) saveFile(join(staging, path), text);
 
   const isSame = (file: string) => hashFile(file) === hashFile(join(staging, relative(folder.exports, file)));

@@ -151,7 +151,7 @@ const texts = {
     "delete the grade in Moodle by hand, and pass a new download of the worksheet",
   ],
   "upload-capped": ({ points, max }: { points: number; max: number }) => [
-    `the upload has ${max} instead of ${points}, because Moodle's worksheet accepts no grade above the maximum`,
+    `the upload has ${max} instead of ${points}, because Moodle's import accepts no grade above the maximum`,
     "add the extra credit in Moodle's gradebook",
   ],
   "not-in-upload": () => ["is not in the upload", "if the student is in the course, download the table again"],

@@ -251,8 +251,8 @@ export interface Column {
   readonly isHidden?: boolean;
   /** True if the platform ignores empty cells, so that an upload can't remove a grade. */
   readonly skipsEmpty?: boolean;
-  /** True if the platform ignores a grade above the maximum. */
-  readonly skipsExtraCredit?: boolean;
+  /** True if the platform skips a grade above the maximum, or rejects the whole table for it. */
+  readonly rejectsExtraCredit?: boolean;
   /** What to write for 0 points, if the platform ignores a plain 0. */
   readonly zero?: string;
   /** The index of the column that says whether a student's grade can be changed. */

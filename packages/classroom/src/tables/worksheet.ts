@@ -160,8 +160,8 @@ function findParticipants({ collection }: Pick<WorksheetContext, "collection">, 
 
 /**
  * Finds the grade column in any language. It precedes the maximum grade, which is the same number in every row and is
- * followed by a word that says whether the grade can be changed. Other constant columns, such as those for markers,
- * have no word after them.
+ * followed by a word: the state of the marking workflow if there is one, and then whether the grade can be changed.
+ * A numbered group before its marker looks the same, so the last such column before the times and comments counts.
  */
 export function findGradeColumn(table: DownloadedTable): Column {
   const rows = table.rows.slice(1);
@@ -172,18 +172,20 @@ export function findGradeColumn(table: DownloadedTable): Column {
     const isLimit = index > 1 && (parseNumber(itemAt(first, index)) ?? 0) > 0;
     return isLimit && rows.every((row) => row[index] === first[index] && isGrade(row[index - 1]));
   });
-  const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];
+  const hasWords = (index: number) => rows.every((row) => /^\D*\p{L}\D*$/u.test(row[index] ?? ""));
+  const lastTime = table.header.findLastIndex(isTimeTitle);
+  const limit = limits.findLast((index) => hasWords(index + 1) && (lastTime < 0 || index < lastTime)) ?? limits[0];
 
   // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades, and those
   // out of range. Since version 5.3, it also skips a 0, but it rounds what it stores to five decimals
   // [mod/assign/feedback/offline/locallib.php of github.com/moodle/moodle].
-  const form = { decimal: ".", skipsEmpty: true, skipsExtraCredit: true, zero: "0.000001" };
+  const form = { decimal: ".", skipsEmpty: true, rejectsExtraCredit: true, zero: "0.000001" };
   if (limit)
     return {
       index: limit - 1,
       name: table.header[limit - 1] ?? "",
       limit: first[limit],
-      lockIndex: limit + 1,
+      lockIndex: hasWords(limit + 2) ? limit + 2 : limit + 1,
       ...form,
     };
 
@@ -192,6 +194,11 @@ export function findGradeColumn(table: DownloadedTable): Column {
   throw new Error(
     `${table.file} has no column for points; in Moodle, set the assignment to be graded by points instead of a scale. Its columns are ${listColumns(table.header)}`,
   );
+}
+
+/** As in "Last modified (grade)". */
+function isTimeTitle(title = ""): boolean {
+  return /[(（]/.test(title);
 }
 
 /** The word "No" in Moodle's languages. */
@@ -211,7 +218,7 @@ export function isLocked(row: readonly string[], { lockIndex }: Column): boolean
  * comments and marks for changes. If no title has parentheses, that column could be any of them.
  */
 export function findWorksheetFrame({ header }: DownloadedTable, grade: Column): Selection["hasColumn"] {
-  const isTime = (index: number) => index > grade.index && /[(（]/.test(header[index] ?? "");
+  const isTime = (index: number) => index > grade.index && isTimeTitle(header[index]);
   if (!header.some((_, index) => isTime(index))) return () => true;
 
   const describesStudent = (index: number) =>

@@ -53,7 +53,7 @@ export const platforms = {
       assignment: /^(?:\p{L}[^:：]*[:：]\s*)?(?<title>\S.*?)\s*\((?<shown>[^()]*\p{L}[^()]*)\)\s*$/su,
       points: "Real",
       import:
-        "in Moodle's gradebook, choose Import, CSV file.\nMoodle rejects the file if one of its grades was changed after your download. So if you've uploaded since, download the table again, and pass it to this command first.",
+        "in Moodle's gradebook, choose Import, CSV file.\nMoodle rejects the file if one of its grades was changed after your download. So if you've uploaded since, download the table again, and pass it to this command first.\nIf Moodle rejects it for a locked grade, unlock that grade. Or pass the assignment's grading worksheet too, and locked grades get a file of their own.",
       reads: [",", ";", "\t", ":"],
     },
   },

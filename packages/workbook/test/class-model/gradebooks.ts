@@ -50,9 +50,9 @@ function gradebookRows(form: Exclude<Form, "worksheet">, cells: readonly Cell[])
 
   const tables = {
     canvas: [
-      ["Student", "ID", ...headers((title, index) => `${title} (${index})`)],
-      ["    Points Possible", "", 20, 20, 20],
-      ...rows((id, name, own) => [name, id, ...own.map(formatGrade)]),
+      ["Student", "ID", "Section", ...headers((title, index) => `${title} (${index})`)],
+      ["    Points Possible", "", "", 20, 20, 20],
+      ...rows((id, name, own) => [name, id, "A", ...own.map(formatGrade)]),
     ],
     moodle: [
       ["Name", "ID number", ...headers((title) => `Assignment: ${title} (Real)`), "Last downloaded from this course"],
@@ -83,6 +83,7 @@ function worksheetRows(cells: readonly Cell[]): unknown[][] {
     Status: hasSubmitted(cell) ? "Submitted for grading" : "No submission",
     Grade: formatGrade(cell),
     "Maximum grade": "20.00",
+    ...(cell.column === second && { "Marking workflow state": "In marking" }),
     "Grade can be changed": cell.isLocked ? "No" : "Yes",
     "Last modified (submission)": hasSubmitted(cell) ? moodleDay(9) : "-",
     "Last modified (grade)": cell.modifiedAt ? new Date(cell.modifiedAt * 1000).toUTCString() : "-",

@@ -7,6 +7,8 @@ export type Form = (typeof forms)[number];
 /** The columns of the platform's gradebook, with their titles. The essay isn't ours. */
 export const titles = { [first]: "Warm-up", [second]: "Two-phase commit", essay: "Essay" };
 
+const maxPoints = 20;
+
 /** A student's cell in a task, in the essay, or in a worksheet's `comment`. */
 export interface Position {
   /** The position in the list of names. */
@@ -44,15 +46,23 @@ function toStored(text: string): string {
 }
 
 const importers: Readonly<Record<Form, Importer>> = {
-  canvas: (rows) => readGrades(rows, "ID"),
+  canvas(rows) {
+    if (rows.some((row) => row.Section === undefined)) throw new Error("the import needs the column Section");
+    return readGrades(rows, "ID");
+  },
+
   blackboard: (rows) => readGrades(rows, "Username"),
   brightspace: (rows) => (rows.every((row) => row["End-of-Line Indicator"]) ? readGrades(rows, "OrgDefinedId") : []),
 
-  /** One grade that is newer than the download fails the whole import. */
+  /** One grade fails the whole import if it's locked, newer than the download, above the maximum, or not a number. */
   moodle(rows, stateOf) {
     const writes = readGrades(rows, "ID number");
     const downloadedAt = Number(rows[0]?.["Last downloaded from this course"] ?? Number.POSITIVE_INFINITY);
-    return writes.some((write) => stateOf(write).modifiedAt > downloadedAt) ? [] : writes;
+    const isAccepted = (write: Write) => {
+      const { isLocked, modifiedAt } = stateOf(write);
+      return !isLocked && modifiedAt <= downloadedAt && Number(write.text) <= maxPoints;
+    };
+    return writes.every(isAccepted) ? writes : [];
   },
 
   /** Rows are skipped without a word. The first task's participants count from 701, and the second's from 801. */
@@ -66,7 +76,7 @@ const importers: Readonly<Record<Form, Importer>> = {
       if (modifiedAt > (lastModified === "-" ? 0 : Date.parse(lastModified) / 1000) + 60) return [];
 
       const points = Number(row.Grade);
-      const isTaken = !isLocked && points > 0 && points <= 20;
+      const isTaken = !isLocked && points > 0 && points <= maxPoints;
       const comment = row["Feedback comments"];
       return [
         ...(isTaken ? [{ ...position, text: toStored(row.Grade!) }] : []),

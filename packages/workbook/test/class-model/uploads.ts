@@ -95,7 +95,12 @@ function uploadInto(cells: readonly Cell[], term: Term): void {
   const stateOf = (position: Position) => ({ ...findCell(cells, position)!, ...(ignoresTimes && { modifiedAt: 0 }) });
 
   for (const [, file = "", count] of announcements) {
-    const writes = importTable(term.form, readFileSync(resolve(file), "utf8"), stateOf);
+    const table = readFileSync(resolve(file), "utf8");
+    // Only the import tells of a lock in Moodle's gradebook.
+    if (says(term, "unlock that grade"))
+      for (const write of importTable(term.form, table)) findCell(cells, write)!.isLocked = false;
+
+    const writes = importTable(term.form, table, stateOf);
     if (!hasUnknownEdit) expect(writes.length, `the number of grades that arrive from ${file}`).toBe(Number(count));
 
     for (const write of writes) {
@@ -111,6 +116,7 @@ function uploadInto(cells: readonly Cell[], term: Term): void {
     expectGradeOrCause(grade, findCell(cells, grade)!, term);
 }
 
+const isMoodle = (form: Form) => form === "worksheet" || form === "moodle";
 const describe = ({ student, column }: Position) => `the cell of ${names[student]} in ${column}`;
 
 /** Without a grade of ours, a cell should have what a colleague has entered. An excuse always stays. */
@@ -129,7 +135,7 @@ function expectGradeOrCause(grade: Grade, cell: Cell, { form, listed }: Term): v
   const causes = {
     "upload-locked": cell.isLocked,
     "upload-cannot-clear": form === "worksheet" && expected === "",
-    "upload-capped": form === "worksheet" && Number(expected) > 20 && cell.text === "20",
+    "upload-capped": isMoodle(form) && Number(expected) > 20 && cell.text === "20",
   };
   const hasCause = Object.entries(causes).some(([code, applies]) => applies && codes.includes(code));
   if (!hasCause) expect(cell.text, `${describe(grade)}, listed for [${codes}]`).toBe(expected);
@@ -161,8 +167,8 @@ const commands = {
     const cell = pick(term.cells, where);
     cell.text = pick([...colleagueValues(cell.column), ...(term.form === "canvas" ? ["EX"] : [])], what);
     cell.modifiedAt = passTime(term);
-    // In Moodle's gradebook, an edit overrides the assignment's grade.
-    cell.isLocked = term.form === "worksheet" && what % 2 === 0;
+    // In Moodle's gradebook, an edit overrides the assignment's grade, and the colleague can lock it too.
+    cell.isLocked = isMoodle(term.form) && what % 2 === 0;
 
     const grade = findCell(term.grades, cell);
     if (grade) grade.isEdited = true;
