@@ -29,7 +29,7 @@ import {
   withName,
 } from "./messages.ts";
 import { requireOneScope } from "./option-scopes.ts";
-import { confirmLatePolicy, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
+import { confirmLatePolicy, ensureRoster, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
 import { differencesText, previewText } from "./summary.ts";
 
 interface Options extends ClassOptions, SettingsOptions, StudentOptions, KeepOptions, FormatOptions {
@@ -114,7 +114,7 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
     if (options.dryRun) await printPreview(folder, change, options);
     return change && { ...change, decided, withdrawnFrom, formats, reusesPages: isOnlyDecision(options, files) };
   }).finally(() => {
-    const isAbandoned = isNew && !existsSync(folder.roster);
+    const isAbandoned = isNew && ![folder.roster, folder.settings].some(existsSync);
     if (isAbandoned) rmSync(folder.dir, { recursive: true });
   });
 
@@ -214,7 +214,9 @@ async function importFiles(
 
   const { notes, unused: unusedTables } = classroom.takeTables(folder, files.filter(isTable), task);
   print(formatLines(...notes));
-  await ensureSettings(folder, options, unusedText(unusedTables), print);
+  await ensureRoster(folder, files, options, unusedText(unusedTables));
+  await ensureSettings(folder, options, print);
+  if (!existsSync(folder.roster)) return { notes, collected: [], unused: [] };
 
   const email = await importEmailedWork(folder, files, options);
   const submissions = email ? [] : files.filter((file) => !isTable(file));
@@ -306,7 +308,8 @@ async function revise(folder: ClassFolder, imported: ImportResult, options: Opti
   const { readClass } = await import("@workbook/classroom");
   const print = createPrinter(options);
   if (!existsSync(folder.collected)) {
-    print("The class is ready. After the deadline, download all submissions and pass that file to this command.\n");
+    const downloads = existsSync(folder.roster) ? "all submissions" : "the class list and all submissions";
+    print(`The class is ready. After the deadline, download ${downloads}, and pass them to this command.\n`);
     return undefined;
   }
 

@@ -1,4 +1,5 @@
 /** `forget`: deletes a student's data from a class. */
+import { existsSync } from "node:fs";
 import type { ClassFolder } from "@workbook/classroom";
 import { root } from "@workbook/course/internal/installation";
 import { Command } from "commander";
@@ -36,6 +37,7 @@ async function forget(dir: string, studentQuery: string, { yes }: { readonly yes
 /** Also finds a student who has left the class. */
 async function findStudent(folder: ClassFolder, query: string): Promise<string> {
   const { isInRoster, namesAt, readEveryone, studentNamed } = await import("@workbook/classroom/internal");
+  if (!existsSync(folder.roster)) throw new Error(`${folder.dir} has no class list, so there is nobody to forget`);
   if (isInRoster(folder.roster, query) || namesAt(folder.submissions).includes(query)) return query;
 
   const id = studentNamed(readEveryone(folder), query)?.id;

@@ -25,26 +25,32 @@ export interface SettingsOptions {
   readonly json?: boolean;
 }
 
-/** Ensures that the class has a roster and an exercise, and applies the options to its settings. */
-export async function ensureSettings(
+/** Ensures that the class has a roster, unless the command only sets up its tasks, as before the term. */
+export async function ensureRoster(
   folder: ClassFolder,
+  files: readonly string[],
   options: SettingsOptions,
   unusedFilesText: string,
-  print: Print,
 ): Promise<void> {
-  const isTerminal = canAsk(options);
-  if (!existsSync(folder.roster)) {
-    if (!isTerminal)
-      throw new Error(
-        `${unusedFilesText}the class needs a list of its students. Download one, or the Canvas gradebook, and run: npm run class -- ${displayPath(folder.dir)} FILE`,
-      );
-    process.stdout.write(unusedFilesText);
-    await askForRoster(folder);
-  }
+  const { task, due, worth, late, lateCap, student } = options;
+  const hasSettings = existsSync(folder.settings) || !isNoneSet(task, due, worth, late, lateCap);
+  // A JSON file has settings, or the grader's lock.
+  const needsStudents = student !== undefined || files.some((file) => !/\.json$/i.test(file));
+  if (existsSync(folder.roster) || (hasSettings && !needsStudents)) return;
 
+  if (!canAsk(options))
+    throw new Error(
+      `${unusedFilesText}the class needs a list of its students. Download one, or the Canvas gradebook, and run: npm run class -- ${displayPath(folder.dir)} FILE`,
+    );
+  process.stdout.write(unusedFilesText);
+  await askForRoster(folder);
+}
+
+/** Ensures that the class has an exercise, and applies the options to its settings. */
+export async function ensureSettings(folder: ClassFolder, options: SettingsOptions, print: Print): Promise<void> {
   const isNew = !existsSync(folder.settings);
   if (isNew && options.task === undefined) {
-    if (!isTerminal)
+    if (!canAsk(options))
       throw new Error(
         'the class needs a task and its deadline. Add them to the same command, as in: --task 01 --due "2026-12-01 23:59" --worth 20',
       );
