@@ -16,6 +16,7 @@ import { blackBoxManifest, buildBlackBoxFiles } from "../src/handout/black-boxes
 import { describeSelection, learnerReadme, replacedParts } from "../src/handout/edition-readme.ts";
 import { learnerChangelog, learnerPackage } from "../src/handout/instructors-only.ts";
 import { isForLearners, learnerLock, learnerManifest, listTrackedFiles } from "../src/handout/learner-edition.ts";
+import { inThisProcess } from "./command.ts";
 
 const files = listTrackedFiles(root);
 const textOf = (path: string) => readFileSync(join(root, path), "utf8");
@@ -213,4 +214,12 @@ describe("an edition that an instructor has published", () => {
     const folder = folderWith(texts);
     await expect(publishInto(folder)).rejects.toThrow(sentence);
   });
+});
+
+it("handout prints its progress into a pipe, and the command that locks a class", async () => {
+  const folder = join(createTempFolder("edition-"), "course");
+  const { code, out, err } = await inThisProcess("handout", "--out", folder, "--only", "00", "--without-black-boxes");
+
+  expect([code, err]).toEqual([0, "Building the edition…\nLocking the grader…\n"]);
+  expect(out).toMatch(/npm run class -- CLASS .*course\.grader\.json/);
 });

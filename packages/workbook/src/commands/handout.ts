@@ -62,7 +62,9 @@ async function handout({ out, into, only, ...blackBoxOptions }: Options): Promis
     throw new Error(`--out ${out} is not empty; nothing was written. To update an edition, use --into`);
 
   const choices = parseChoices(blackBoxOptions);
-  const { ids, message, hasChanged } = await publishInto(folder, only && parseSelection(root, only), choices);
+  const chosenIds = only && parseSelection(root, only);
+  process.stderr.write("Building the edition…\n");
+  const { ids, message, hasChanged } = await publishInto(folder, chosenIds, choices);
   process.stdout.write(message);
   if (hasChanged && existsSync(join(folder, ".git")))
     process.stdout.write("To publish it: review the changes with git, commit them all, and push.\n");

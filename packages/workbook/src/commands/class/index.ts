@@ -3,6 +3,7 @@
 import { root, version } from "@workbook/course/internal/installation";
 import { formatJson } from "@workbook/course/internal/json";
 import { writeAtomic } from "@workbook/launcher";
+import { quotePath } from "@workbook/launcher/internal/paths";
 import type { Command } from "commander";
 
 /** Imported lazily, like all commands. */
@@ -16,6 +17,7 @@ export const instructorCommands: Readonly<Record<string, () => Promise<Command>>
 
 /** Writes the grader's lock file, which the instructor keeps when handing out the course, and explains it. */
 export async function writeGraderBundle(file: string, ids: readonly string[]): Promise<void> {
+  process.stderr.write("Locking the grader…\n");
   const { lockGrader } = await import("@workbook/classroom");
   const bundle = await lockGrader(root, version, ids);
   writeAtomic(file, formatJson(bundle, 1));
@@ -25,6 +27,6 @@ export async function writeGraderBundle(file: string, ids: readonly string[]): P
     `\nKeep this private: the grader, with its ${requirements.length} requirements, is locked in ${file}\n`,
   );
   process.stdout.write(
-    "Save it as grader.json in a class folder to grade the class with the version you handed out.\n",
+    `To grade with the version that you handed out, run: npm run class -- CLASS ${quotePath(file)}\n`,
   );
 }
