@@ -196,3 +196,15 @@ test("a copy of the reference is listed and is on the similarity page, unless it
   expect(read("report/similarity.html")).toMatch(/two-phase-commit<\/h2>.*Lee, Ann.*the reference.*100 %/s);
   expect((await update("--accept")).look).toEqual([]);
 });
+
+test("an escape character in a download's name doesn't reach the terminal, and stays in the JSON", async () => {
+  const { dir, download, update } = course();
+  const name = "Ann Lee\u009b2J.zip";
+  download(11, { ...grades, [name]: await zip(onTime) });
+  const { err, collected } = await update();
+  const { out } = await inThisProcess("forget", dir, "Ann Lee");
+
+  expect(collected).toEqual([name]);
+  expect(out).toContain("Ann Lee\ufffd2J.zip");
+  expect(err + out).not.toContain("\u009b");
+});

@@ -6,7 +6,9 @@ import { classToExport, type Given, past } from "@workbook/classroom/internal/te
 import { root } from "@workbook/course/internal/installation";
 import { expect, it, vi } from "vitest";
 import { ClassProgress } from "../src/commands/class/grading.ts";
+import { createPrinter } from "../src/commands/class/messages.ts";
 import { publicationText, tasksText } from "../src/commands/class/summary.ts";
+import { bold, yellow } from "../src/output/colours.ts";
 
 const task = "00-warm-up";
 const late = { lateDays: 2, penalty: 16 };
@@ -71,4 +73,13 @@ it("class gives the mean of the points that count, in the scale of the exercise"
   ] as const;
   const text = tasksText({ schema: "workbook.gradebook/1", name: "DS", grader: "g", level: "A", grades: [...grades] });
   expect(text).toContain("2 graded, 16.4 of 20 on average; 0 missing, 0 refused, 1 without a verdict\n");
+});
+
+it("the printer escapes control characters, and keeps line breaks and its own styles", () => {
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  createPrinter({})(`${bold("Look")}\n${yellow("Ann\x1b[8m\x1b[2J\r")}\n`);
+  const [text] = write.mock.calls[0]!;
+  write.mockRestore();
+
+  expect(text).toBe(`${bold("Look")}\n${yellow("Ann␛[8m␛[2J␍")}\n`);
 });

@@ -6,6 +6,7 @@ import { root } from "@workbook/course/internal/installation";
 import { findExercises } from "@workbook/grading";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { reachablePackages } from "../../handout/reachable-packages.ts";
+import { print } from "./messages.ts";
 
 interface Options {
   readonly platform: Platform;
@@ -69,7 +70,6 @@ async function write(dir: string | undefined, { platform, task, out, timeout }: 
     reachable: reachablePackages,
   });
   const bytes = await writeAutograder(file, files);
-  process.stdout.write(`${file} grades ${id} (${Math.ceil(bytes / 1024)} kB).\n${nextSteps[platform]}\n`);
-  if (timeout !== undefined)
-    process.stdout.write(`In the assignment's settings, set its timeout to ${timeout} minutes.\n`);
+  print(`${file} grades ${id} (${Math.ceil(bytes / 1024)} kB).\n${nextSteps[platform]}\n`);
+  if (timeout !== undefined) print(`In the assignment's settings, set its timeout to ${timeout} minutes.\n`);
 }

@@ -39,7 +39,7 @@ export async function changeClass(
     return change;
   });
   if (!publication) return undefined;
-  if (!options.json) process.stdout.write(await publicationText(publication));
+  if (!options.json) print(await publicationText(publication));
 
   // This comes last, because the list of students can still have the changes of earlier runs.
   const hasEdits = notices.some(({ code }) => code === "setting" || code === "edited-submission");

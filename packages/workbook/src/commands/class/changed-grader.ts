@@ -52,7 +52,7 @@ async function askToKeep(data: ClassData): Promise<void> {
 
   const withoutAdvice = falls.map((fall) => ({ ...fall, next: "" }));
   const list = await reasonsText(withoutAdvice, data);
-  process.stdout.write(`\nThe changed grader would lower ${plural(falls.length, "published grade")}:\n${list}\n`);
+  createPrinter({})(`\nThe changed grader would lower ${plural(falls.length, "published grade")}:\n${list}\n`);
 
   let answer: string;
   do answer = (await ask("Keep the earlier grades? [Y/n]")).toLowerCase();

@@ -132,7 +132,7 @@ async function printRemarks(publication: Publication | undefined, { json }: Opti
   const otherDueDates = publication ? listOtherDueDates(publication.data) : [];
   const personal = publication ? listPersonalPages(publication.data) : [];
 
-  if (!json) process.stdout.write(otherDueDatesText(otherDueDates) + personalPagesText(personal));
+  if (!json) createPrinter({})(otherDueDatesText(otherDueDates) + personalPagesText(personal));
   return { otherDueDates, personal };
 }
 
@@ -225,7 +225,7 @@ async function importFiles(
   if (isOnlyDecision(options, files) && classroom.isCollected(root, folder))
     return { notes, collected: [], unused: [] };
 
-  const leftovers = await classroom.collectDownloads(folder, (id) => setStatusLine(id));
+  const leftovers = await classroom.collectDownloads(folder, (id) => setStatusLine(printable(id)));
   setStatusLine("");
   classroom.logNewDownloads(folder);
   classroom.markCollected(root, folder);

@@ -4,6 +4,7 @@ import type { ClassFolder } from "@workbook/classroom";
 import { root } from "@workbook/course/internal/installation";
 import { Command } from "commander";
 import { changeClass } from "./change.ts";
+import { print } from "./messages.ts";
 
 export function forgetCommand(): Command {
   return new Command("forget")
@@ -22,14 +23,14 @@ async function forget(dir: string, studentQuery: string, { yes }: { readonly yes
     if (yes) await finishCollecting(folder);
 
     const plan = forgetStudent(root, folder.dir, student);
-    process.stdout.write(plan.map(({ what }) => `  ${what}\n`).join(""));
+    print(plan.map(({ what }) => `  ${what}\n`).join(""));
     if (!yes) {
-      process.stdout.write("\nNothing was deleted. To delete all this for good, add --yes.\n");
+      print("\nNothing was deleted. To delete all this for good, add --yes.\n");
       return undefined;
     }
 
     for (const { carryOut } of plan) carryOut();
-    process.stdout.write(`\n${student} is forgotten.\n`);
+    print(`\n${student} is forgotten.\n`);
     return listedIn(folder.roster).length > 0 ? {} : undefined;
   });
 }

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { Command } from "commander";
 import { abortOnSignal } from "../../processes/shutdown.ts";
 import { addGradingOptions, type ClassOptions, configureGraders } from "./grading.ts";
+import { print } from "./messages.ts";
 
 export function graderCommand(): Command {
   const command = new Command("grader").description("Grade the submissions in a queue, until you stop it.");
@@ -20,10 +21,10 @@ async function serve(options: ClassOptions): Promise<void> {
   const stop = abortOnSignal();
   const stopServing = serveQueue(await configureGraders(options), ({ task, verdict }) => {
     gradedCount++;
-    process.stdout.write(`${gradedCount} ${task}: ${verdict}\n`);
+    print(`${gradedCount} ${task}: ${verdict}\n`);
   });
 
-  process.stdout.write(`Grading from ${options.queue}; press Ctrl-C to stop.\n`);
+  print(`Grading from ${options.queue}; press Ctrl-C to stop.\n`);
   if (!stop.aborted) await once(stop, "abort");
   await stopServing();
   process.exit();

@@ -7,7 +7,7 @@ import { relative } from "node:path";
 import type { ClassData, Look, Notice } from "@workbook/classroom/internal";
 import { printable } from "@workbook/diagram";
 import { quotePath } from "@workbook/launcher/internal/paths";
-import { bold, yellow } from "../../output/colours.ts";
+import { bold, dim, yellow } from "../../output/colours.ts";
 import { indented } from "../../output/print.ts";
 
 /** Formats a student's id with the name, such as `20417 (Baker, Tom)`. */
@@ -89,12 +89,24 @@ export function formatNotice({ code }: Notice, text: string): string {
 
 export type Print = (text: string) => void;
 
-/** Messages go to stderr when stdout carries JSON. */
+/** The class commands print through this. Messages go to stderr when stdout carries JSON. */
 export function createPrinter({ json }: { readonly json?: boolean }): Print {
   return (text) => {
     const stream = json ? process.stderr : process.stdout;
-    stream.write(text);
+    stream.write(escapeControls(text));
   };
+}
+
+export const print = createPrinter({});
+
+/** The codes that turn these styles on and off. There are none where colours aren't supported. */
+const styleCodes = new Set([bold, dim, yellow].flatMap((style) => style(" ").split(" ")));
+
+/** Any text may quote a download, so only line breaks and our own styles reach the terminal as they are. */
+function escapeControls(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: a style's code starts with one.
+  const parts = text.split(/(\n|\x1b\[\d+m)/);
+  return parts.map((part) => (part === "\n" || styleCodes.has(part) ? part : printable(part))).join("");
 }
 
 /** A path as the instructor would type it: relative, and quoted if needed. */

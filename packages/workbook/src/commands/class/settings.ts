@@ -10,7 +10,7 @@ import type { ClassFolder } from "@workbook/classroom";
 import { root } from "@workbook/course/internal/installation";
 import { shortName } from "@workbook/grading/course";
 import { yellow } from "../../output/colours.ts";
-import { createPrinter, displayPath, formatLines, noticesText, type Print } from "./messages.ts";
+import { createPrinter, displayPath, formatLines, noticesText, type Print, print } from "./messages.ts";
 
 /** Options that change the settings. */
 export interface SettingsOptions {
@@ -42,7 +42,7 @@ export async function ensureRoster(
     throw new Error(
       `${unusedFilesText}the class needs a list of its students. Download one, or the Canvas gradebook, and run: npm run class -- ${displayPath(folder.dir)} FILE`,
     );
-  process.stdout.write(unusedFilesText);
+  print(unusedFilesText);
   await askForRoster(folder);
 }
 
@@ -203,5 +203,5 @@ export async function ask(question: string): Promise<string> {
 }
 
 function printLines(...lines: readonly string[]): void {
-  process.stdout.write(formatLines(...lines));
+  print(formatLines(...lines));
 }
