@@ -60,6 +60,7 @@ export { type Difference, differences } from "./grade/make-gradebook.ts";
 export { type ChosenLevel, chooseLevel, type Job, type JobOptions } from "./grade/pool.ts";
 export { gradersOn, requireQueue } from "./grade/queue.ts";
 export { levelSchema, type Result, Results, resultSchema } from "./grade/results.ts";
+export { pointsGiven } from "./grade/typed-points.ts";
 export { fillTables, type Upload } from "./publish/uploads.ts";
 export { writeReport } from "./publish/write-report.ts";
 export { ClassToGrade, type Graders, gradeAll, serveQueue } from "./standings/grade-class.ts";

@@ -18,11 +18,12 @@ export { expandDownloads, finishCollecting } from "./downloads/collect-downloads
 export { isCollected, markCollected } from "./downloads/collected-inputs.ts";
 export { confirmCollected, isEmailedWork, storeEmailedWork, withdrawEmailedWork } from "./downloads/emailed-work.ts";
 export { abbreviateTask } from "./downloads/store-download.ts";
+export { listUndelivered, type Undelivered, undeliveredAdvice } from "./exports/delivery.ts";
 export { reviewFolder } from "./forget/review-pages.ts";
+export { requireClassGrader } from "./grade/grader-lock.ts";
 export * from "./index.ts";
 export { logNewDownloads } from "./merges/merge-recovery.ts";
 export { planRedo } from "./merges/redo-decisions.ts";
-export { listPersonalPages } from "./publish/feedback-archives.ts";
 export {
   type Preview,
   type Publication,
@@ -39,10 +40,8 @@ export { loadSolutionsPage } from "./report/solutions-page.ts";
 export { describeSheet } from "./report/submission/questions.ts";
 export type { Decision } from "./review/decision.ts";
 export { ReviewSite } from "./server/review-site.ts";
-export { requireClassGrader } from "./standings/grade-class.ts";
 export { listRepricedTasks } from "./standings/graded-class.ts";
 export { isKept, rememberEarlierResults } from "./standings/grader-changes.ts";
-export { listLineComments } from "./standings/line-comments.ts";
 export { listOtherDueDates } from "./standings/moodle-dates.ts";
 export { watchPublishedWork } from "./standings/recollected-work.ts";
 export { removeTask, requireStudent } from "./storage/change-settings.ts";
@@ -51,4 +50,4 @@ export { filesLockOf, lockFileOf } from "./storage/lock-class.ts";
 export { changeClass, updateFiles } from "./transaction/change-class.ts";
 export { decide, recordDecision } from "./transaction/decide.ts";
 export { describeNotice, type Notice } from "./transaction/notices.ts";
-export { requireOwnWords } from "./transaction/proposals.ts";
+export { requireOwnWords } from "./transaction/proposal.ts";

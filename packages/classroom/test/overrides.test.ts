@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
-import { pointsGiven } from "../src/index.ts";
+import { parseCommentPoints, pointsGiven } from "../src/grade/typed-points.ts";
 
 test.each([
   ["80", 100, 80],
   ["16", 20, 80],
-  ["80", 20, 80],
-  ["80", 200, 80],
+  ["80", 200, 40],
   ["0", 20, 0],
   ["16/20", 20, 80],
   ["16 / 20", 20, 80],
@@ -26,17 +25,40 @@ test.each([
 
 test.each([
   ["16/30", 20, "write points as in 20/20, or a percentage as in 100%"],
-  ["160", 20, "160 is above the maximum; if you mean that, write 160/20 or 160%"],
+  [
+    "22",
+    20,
+    "22 is above the maximum of 20. For extra credit, write 22/20; for a percentage, which gives 4.4, write 22%",
+  ],
+  ["80", 20, "80 is above the maximum of 20"],
+  ["101", 100, /For extra credit, write 101\/100$/],
   ["-1", 100, "write points as in 100/100"],
   ["many", 100, "write points as in 100/100"],
 ])("%s for a task worth %i is refused", (text, worth, sentence) => {
   expect(() => pointsGiven(text, worth)).toThrow(sentence);
 });
 
-test("a bare number that is read as a percentage gets a warning", () => {
-  const told: string[] = [];
-  for (const text of ["25", "25%", "16", "16/20", "80/100"]) pointsGiven(text, 20, (sentence) => told.push(sentence));
-  expect(told).toEqual([expect.stringMatching(/^25 counts as 25%\. .* write them as in 20\/20\.$/)]);
+test.each([
+  ["-2", -10],
+  ["−2", -10],
+  [" – 0,5 ", -2.5],
+  ["+1.5", 7.5],
+  ["-.5", -2.5],
+  ["-10%", -10],
+  ["0", 0],
+  ["", 0],
+])("a comment's %j for a task worth 20 is %f of 100", (text, points) => {
+  expect(parseCommentPoints(text, 20)).toBe(points);
+});
+
+test.each([
+  ["2", "write -2 to deduct points, or +2 to add them"],
+  ["-21", "the whole task is worth only 20"],
+  ["--2", "write points as in -2 or +1.5"],
+  ["-", "write points as in -2 or +1.5"],
+  ["+3/5", "write points as in -2 or +1.5"],
+])("a comment's %j is refused", (text, sentence) => {
+  expect(() => parseCommentPoints(text, 20)).toThrow(sentence);
 });
 
 test("points above the maximum get a warning, because they may be a typo", () => {

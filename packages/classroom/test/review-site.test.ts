@@ -14,11 +14,9 @@ import { findRoot } from "@workbook/grading";
 import { namesAt } from "@workbook/intake/internal";
 import { writeFiles } from "@workbook/test-kit";
 import { expect, onTestFinished, test } from "vitest";
-import { classFolder, readClass } from "../src/index.ts";
+import { classFolder } from "../src/index.ts";
 import { renderComment } from "../src/report/markup.ts";
-import { groupPage } from "../src/report/submission/student-page.ts";
 import { ReviewSite } from "../src/server/review-site.ts";
-import { getStanding } from "../src/standings/graded-class.ts";
 import { classWithBugs, markup } from "./class-with-bugs.ts";
 import { bodyOf, keyFor, task } from "./graded-class.ts";
 
@@ -94,7 +92,10 @@ test("after a resubmission, a comment is shown with the lines that it quoted, an
 
   const collected = readFileSync(classFolder(dir).collected, "utf8");
   writeFiles(dir, {
-    "collected.json": collected.replace('"hash":"ann"', '"hash":"again"'),
+    "collected.json": collected.replace(
+      '"hash":"ann"',
+      '"attempts":[{"source":"","hash":"ann","files":[],"leftOut":[]}],"hash":"again"',
+    ),
     "gradebook.json": readFileSync(classFolder(dir).gradebook, "utf8").replace(keyFor("ann"), keyFor("again")),
   });
   const page = bodyOf((await send("students/ann.html")).body);
@@ -103,17 +104,7 @@ test("after a resubmission, a comment is shown with the lines that it quoted, an
   expect(page).not.toContain('class="note');
 });
 
-test("a group's page has no comment that is meant for one member", async () => {
-  const { dir, send } = await serve();
-  await send("api/decisions", lineComment);
-  await send("api/decisions", { kind: "comment", student: "ann", task, text: "See me." });
-  expect((await send("students/ann.html")).body).toMatch(/See me\..*Why twice\?/s);
-
-  const data = readClass(dir);
-  expect(groupPage(getStanding(data, "ann", task), { root, data, clusters: [] })).not.toMatch(/See me|Why twice/);
-});
-
-test("the form says that a comment on a group's code reaches every member, and the group's page has it", async () => {
+test("the form says that a comment on a group's code reaches every member, and the group's page has only that", async () => {
   const dir = classWithBugs();
   const { collected, gradebook } = classFolder(dir);
   writeFiles(dir, {
@@ -127,7 +118,13 @@ test("the form says that a comment on a group's code reaches every member, and t
   expect((await send("instructor/ann.html")).body).toContain("so every member gets this: Ann; Cyd.");
 
   await send("api/decisions", lineComment);
-  expect((await send(`feedback/${task}/cyd.html`)).body).toMatch(/<h1>Your group.*Why twice\?/s);
+  await send("api/decisions", { kind: "comment", student: "ann", task, text: "See me." });
+  expect((await send("students/ann.html")).body).toMatch(/See me\..*Why twice\?/s);
+  for (const member of ["ann", "cyd"]) {
+    const { body } = await send(`feedback/${task}/${member}.html`);
+    expect(body).toMatch(/<h1>Your group.*Why twice\?/s);
+    expect(body).not.toContain("See me");
+  }
 });
 
 test("a file's name stays text in the pages with controls", async () => {

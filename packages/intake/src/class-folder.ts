@@ -39,15 +39,15 @@ export function classFolder(dir: string) {
     downloadLog: join(dir, "downloads.jsonl"),
     /** The encoding of each stored file that isn't UTF-8, as an append-only log. */
     encodings: join(dir, "encodings.jsonl"),
-    /** The instructor's comments on clusters, which are groups of submissions that fail in the same way. */
-    comments: join(dir, "comments.json"),
-    /** Each change of those comments, as an append-only log. */
-    commentLog: join(dir, "comments.jsonl"),
-    /** The instructor's comments on lines of code, as an append-only log. */
-    lineComments: join(dir, "line-comments.jsonl"),
+    /** All of the instructor's comments, as an append-only log. */
+    comments: join(dir, "line-comments.jsonl"),
+    /** Where versions up to 0.9.0 kept the comments on failures. */
+    formerComments: join(dir, "comments.json"),
+    /** Their log of changes to those. */
+    formerCommentLog: join(dir, "comments.jsonl"),
     /** Whose work is marked as reviewed, as an append-only log. */
     reviewed: join(dir, "reviewed.jsonl"),
-    /** Notes on individual grades: comments, submission times and changes. */
+    /** Notes on individual grades: submission times and changes. */
     notes: join(dir, "notes.json"),
     /** When each download arrived, and other facts that are recorded once. */
     history: join(dir, "history.json"),

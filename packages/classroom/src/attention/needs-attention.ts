@@ -33,10 +33,9 @@ import { listIdenticalWork } from "../copies/identical-work.ts";
 import type { FilledCell, FilledColumn, ReturnedTable } from "../exports/fill-table.ts";
 import { fillKeptTables } from "../exports/kept-tables.ts";
 import { indexCells, planUpload } from "../exports/platform-edits.ts";
-import { listStrandedComments } from "../failures/regraded-comments.ts";
 import { describeLoadFailure } from "../feedback/results-files.ts";
 import type { Grade } from "../grade/gradebook.ts";
-import { computeLateness, createLookup, listAttempts } from "../grade/make-gradebook.ts";
+import { computeLateness, createLookup, listAttempts, withCommentPoints } from "../grade/make-gradebook.ts";
 import { describeReason, type Original, type Reason } from "../reasons/reasons.ts";
 import { listConcurrentDecisions } from "../records/decisions.ts";
 import { listLostWork } from "../records/download-log.ts";
@@ -49,6 +48,7 @@ import { type Fall, findFall, findPendingFall, isKept, type PendingFall } from "
 import { recoverGrades } from "../standings/migrations/unrecorded-grades.ts";
 import { findDoubtfulDueDate } from "../standings/moodle-dates.ts";
 import { readTexts } from "../storage/read-texts.ts";
+import { checkComments, checkFailureComments } from "./comments.ts";
 import { hasBecomeStricter } from "./migrations/unrecorded-editions.ts";
 import { listOrphanedDecisions, listUnappliedExtensions } from "./unapplied-decisions.ts";
 
@@ -105,12 +105,13 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
     ),
     ...studentIssues,
     ...checkCopies(data),
+    ...checkComments(data),
   ].filter(({ student, task, reason }) => !isAccepted(data.noteFor(student, task), reason));
   const classPath = formatClassPath(data);
-  const comments = listStrandedComments(data).map((reason) => ({ reason }));
+  const comments = checkFailureComments(data).map((reason) => ({ reason }));
   return [...open, ...listUnmatched(data), ...comments].map((issue) => ({
     ...issue,
-    ...describeReason(issue.reason, classPath),
+    ...describeReason(issue.reason, classPath, data.settings),
   }));
 }
 
@@ -211,8 +212,10 @@ function* checkGrade(
   if (change) yield change;
   else if (isNewer) yield { code: "new-work-after-override" };
 
-  const points = [...new Set(group.map(({ grade }) => grade.final))];
-  if (points.length > 1) yield { code: "group-differs", points };
+  // Comments with points are meant to tell members apart, as after an oral check.
+  const points = unique(group.map(({ grade }) => grade.final));
+  const differs = unique(group.map(({ grade }) => withCommentPoints(grade, []).final)).length > 1;
+  if (differs && points.length > 1) yield { code: "group-differs", points };
 }
 
 /**

@@ -5,7 +5,6 @@ import {
   type ClassFolder,
   classFolder,
   filesBelow,
-  memoize,
   readCanvasIds,
   type Student,
   saveFile,
@@ -28,7 +27,7 @@ import {
   type Standing,
   worthOf,
 } from "../standings/graded-class.ts";
-import { findGroups } from "../standings/groups.ts";
+import { findPlatformView } from "../standings/platform-view.ts";
 
 /** Renders a format's files, by path within the exports folder. */
 type Format = (data: ClassData, form?: CsvForm) => [path: string, text: string][];
@@ -142,14 +141,10 @@ function renderResultsFiles(data: ClassData, format: "gradescope" | "prairielear
   const standings = listGradeStandings(data).filter(
     ({ grade, gap }) => !gap || (format === "prairielearn" && grade.status === "refused"),
   );
-  const groupsOf = memoize((task: string) => findGroups(data, task));
 
-  return standings.flatMap((own): [string, string][] => {
-    const { student, task } = own;
-    // Both platforms show a submission's results to the whole group.
-    const group = groupsOf(task).get(student);
-    const shown = group ? group.shared : own;
-    if (!shown) return [];
+  return standings.flatMap(({ student, task }): [string, string][] => {
+    const shown = findPlatformView(data, student, task).standing;
+    if (!shown?.grade) return [];
 
     // Gradescope holds back hidden requirements by itself, until the grades are published there.
     const settings = format === "gradescope" ? data.settings : withConcealment(data.settings, task);
@@ -187,7 +182,7 @@ export function csv(rows: readonly (readonly Cell[])[], { marked = false, separa
 }
 
 /** The columns of a table: each title with its cell. */
-type Columns<Row> = Readonly<Record<string, (row: Row) => Cell>>;
+type Columns<Row> = Record<string, (row: Row) => Cell>;
 
 function renderTable<Row>(columns: Columns<Row>, rows: readonly Row[], form?: CsvForm): string {
   const cells = Object.values(columns);
@@ -239,6 +234,10 @@ function gradeTable(data: ClassData, form?: CsvForm): string {
     counts: (entry) => exportedPoints(entry),
     "out of": ({ task }) => worthOf(data, task),
   };
+  // This comes last, so that a script finds every other column where it is in a class without such comments.
+  if (data.gradebook.grades.some(({ commentPoints }) => commentPoints))
+    columns["points of 100 from comments"] = ({ grade }) =>
+      grade?.commentPoints && !grade.override ? roundPoints(grade.commentPoints) : "";
   return renderTable(columns, listStandings(data), { ...form, marked: true });
 }
 

@@ -1,7 +1,8 @@
 /**
  * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature
  * leaves out node numbers, message contents and all wording, so one bug has the same signature for every student and
- * requirement, and in every release.
+ * requirement, and in every release. Pages and messages call a cluster a "failure group", because their readers also
+ * know clusters of nodes.
  *
  * A cluster's key is the hash of its signature, and comments are stored by key. A stored comment can also have a
  * "legacy key", the hash of a failure's message (see `migrations/comment-keys.ts`), and must be found under that too.
@@ -13,7 +14,7 @@ import { findFailedCall } from "@workbook/harness/internal";
 import { classFolder, grouped, isTests, namesAt } from "@workbook/intake/internal";
 import { describeLoadFailure } from "../feedback/results-files.ts";
 import { Results, sha256 } from "../grade/results.ts";
-import { changeComments, readComments } from "../records/cluster-comments.ts";
+import { changeFailureComments, listFailureComments, readComments } from "../records/comments.ts";
 import { type ClassData, readClass } from "../standings/graded-class.ts";
 import { legacySignature, toOriginalWording } from "./migrations/comment-keys.ts";
 
@@ -21,8 +22,8 @@ import { legacySignature, toOriginalWording } from "./migrations/comment-keys.ts
 export type Cluster = ReturnType<typeof findClusters>[0];
 
 /** Lists all clusters, largest first. */
-export function findClusters({ dir, gradebook, resultOf }: ClassData) {
-  const comments = readComments(classFolder(dir));
+export function findClusters({ dir, gradebook, resultOf, comments: registers }: ClassData) {
+  const comments = listFailureComments(registers);
   // Tests that miss a bug have no counterexample to cluster by.
   const failures = gradebook.grades
     .filter(({ task }) => !isTests(task))
@@ -83,11 +84,12 @@ export function listFailures(records: readonly RequirementRecord[] = []) {
 
 /** @throws Error when there is no such cluster */
 export function selectClusters(clusters: readonly Cluster[], names: string): Cluster[] {
-  // The report says "cluster 2edede54", so an instructor may copy both words.
-  const list = names.trim().replace(/^cluster\s+/i, "");
+  // An instructor may copy the words before the name from the report.
+  const list = names.trim().replace(/^(cluster|(failure )?group)\s+/i, "");
   return list.split(/\s*,\s*/).flatMap((name) => {
     const named = clusters.filter(({ commentKeys }) => commentKeys.includes(name));
-    if (named.length === 0) throw new Error(`there is no cluster ${name}; the report's first page lists all clusters`);
+    if (named.length === 0)
+      throw new Error(`there is no failure group ${name}; the report's first page lists them all`);
     return named;
   });
 }
@@ -102,7 +104,7 @@ export function selectClusters(clusters: readonly Cluster[], names: string): Clu
 export function commentOn(dir: string, clusterName: string, text: string, clusters = findClusters(readClass(dir))) {
   const matches = selectClusters(clusters, clusterName);
   const folder = classFolder(dir);
-  const stored = readComments(folder);
+  const stored = listFailureComments(readComments(folder));
   const changes: Record<string, string> = {};
   // Move inherited comments to today's keys first, so that replacing one doesn't affect other clusters that share it.
   for (const { name, comment } of clusters) if (comment && comment !== stored[name]) changes[name] = comment;
@@ -110,7 +112,7 @@ export function commentOn(dir: string, clusterName: string, text: string, cluste
     if (key in stored || key in changes) changes[key] = "";
 
   for (const { name } of matches) changes[name] = text;
-  changeComments(folder, changes);
+  changeFailureComments(folder, changes);
   return {
     students: new Set(matches.flatMap(({ students }) => students)).size,
     earlier: [...new Set(matches.flatMap(({ comment }) => comment ?? []))],

@@ -10,7 +10,7 @@ import type { RequirementRecord } from "@workbook/grading";
 import { classFolder, grouped, unique } from "@workbook/intake/internal";
 import type { Grade, Gradebook } from "../grade/gradebook.ts";
 import type { Reason } from "../reasons/reasons.ts";
-import { changeComments, readComments } from "../records/cluster-comments.ts";
+import { changeFailureComments, listFailureComments } from "../records/comments.ts";
 import { type ClassData, readClass } from "../standings/graded-class.ts";
 import { findOrigin, readEarlierResult } from "../standings/grader-changes.ts";
 import { type Cluster, findClusters, listFailures } from "./clusters.ts";
@@ -33,7 +33,7 @@ interface Regrade {
 /** Moves or sets aside the comments whose students a regrade has changed. */
 export function carryComments(published: Gradebook, current: ClassData): void {
   const folder = classFolder(current.dir);
-  const stored = readComments(folder);
+  const stored = listFailureComments(current.comments);
   const hasNewResult = published.grades.some(({ student, task, key }) => current.gradeOf(student, task)?.key !== key);
   if (!hasNewResult || Object.keys(stored).length === 0) return;
 
@@ -62,7 +62,7 @@ export function carryComments(published: Gradebook, current: ClassData): void {
   }
 
   const changes = Object.entries(next).filter(([key, text]) => text !== (stored[key] ?? ""));
-  changeComments(folder, Object.fromEntries(changes));
+  changeFailureComments(folder, Object.fromEntries(changes));
 }
 
 /** Pairs each published grade's failures with the current ones, unless only the submission has changed. */
@@ -118,7 +118,7 @@ function isSameFailure(left: RequirementRecord, right: RequirementRecord): boole
  * merge. A comment whose students have all submitted other work isn't listed.
  */
 export function listStrandedComments(data: ClassData): Reason[] {
-  const comments = Object.entries(readComments(classFolder(data.dir)));
+  const comments = Object.entries(listFailureComments(data.comments));
   const regraded = comments.length === 0 ? [] : data.gradebook.grades.filter((grade) => isRegraded(grade, data));
   if (regraded.length === 0 && !comments.some(([key]) => key.endsWith(setAsideSuffix))) return [];
 

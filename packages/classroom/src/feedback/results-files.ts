@@ -15,6 +15,7 @@ import {
 import type { Grade } from "../grade/gradebook.ts";
 import { roundPoints, scaleTo100, sumPoints } from "../grade/make-gradebook.ts";
 import type { Result } from "../grade/results.ts";
+import { formatCommentPoints } from "../grade/typed-points.ts";
 import { findLastOnTime } from "./concealment.ts";
 
 /** The part of a record that platforms show. */
@@ -62,6 +63,12 @@ function describeScaling(records: readonly VisibleRecord[]): string {
     : `The requirements earned ${roundPoints(points)} of ${roundPoints(outOf)} points, scaled to 100.`;
 }
 
+function describeCommentPoints({ commentPoints }: Grade): string {
+  return commentPoints
+    ? `Your instructor's comments count ${formatCommentPoints(commentPoints, 100)} of 100 points.`
+    : "";
+}
+
 /**
  * `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. All points are scaled
  * to 100.
@@ -69,7 +76,9 @@ function describeScaling(records: readonly VisibleRecord[]): string {
 export function gradescopeResults(grade: Grade, result: Result | undefined, settings: ClassSettings) {
   const { status, penalty, override, final, worth } = grade;
   const lateNote = penalty > 0 && `${penalty} of 100 points were deducted for lateness.`;
-  const remark = override ? `${override.points} of 100 points were assigned manually: ${override.reason}` : lateNote;
+  const remark = override
+    ? `${override.points} of 100 points were assigned manually: ${override.reason}`
+    : joinParts("\n", lateNote, describeCommentPoints(grade));
   const { outOf } = sumPoints(result?.records ?? []);
 
   return {
@@ -96,7 +105,7 @@ export function prairieLearnResults(grade: Grade, result: Result | undefined, se
     // PrairieLearn's manual, "Grading results": the score of a submission that is not gradable does not count.
     gradable: grade.status !== "refused" || grade.override !== undefined,
     score: Math.min(1, grade.final / grade.worth),
-    message: grade.override?.reason ?? "",
+    message: grade.override?.reason ?? describeCommentPoints(grade),
     tests: visibleRecords(settings, result?.records ?? []).map(({ id, title, points, outOf, message, coverage }) => ({
       name: id,
       description: title,

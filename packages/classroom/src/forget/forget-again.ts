@@ -25,12 +25,13 @@ import {
 import { toMissing } from "../downloads/emailed-work.ts";
 import { gradebookSchema, readOverrides } from "../grade/gradebook.ts";
 import { listAttempts } from "../grade/make-gradebook.ts";
+import { readCommentLog } from "../records/comment-log.ts";
 import { readDecisions } from "../records/decisions.ts";
 import { readDownloadLog, type StoredDownload } from "../records/download-log.ts";
 import type { Tombstone } from "../records/forgotten.ts";
+import { readMarks } from "../records/marks.ts";
 import { type Note, readNotes, removeNotes } from "../records/notes.ts";
 import { readPublished, updatePublished } from "../records/published.ts";
-import { readLineEntries, readMarks } from "../records/review-logs.ts";
 import { listExtensions, removeExtensions } from "../storage/change-settings.ts";
 import { rewriteLog } from "../storage/log-file.ts";
 import { listDrafts, listSubmissions, readCollection, rewriteRoster } from "./forget.ts";
@@ -198,12 +199,12 @@ function findLogged({ folder, isOld }: Scope): Trace[] {
   const logs = [
     [folder.overrides, readOverrides(folder.overrides)],
     [folder.decisions, readDecisions(folder)],
-    [folder.lineComments, readLineEntries(folder)],
+    [folder.comments, readCommentLog(folder)],
     [folder.reviewed, readMarks(folder)],
   ] as const;
 
   return logs.flatMap(([file, entries]) => {
-    const remaining = entries.filter((entry) => !isOld(entry));
+    const remaining = entries.filter((entry) => !("student" in entry && isOld(entry)));
     return traceIf(remaining.length < entries.length, file, () => rewriteLog(file, remaining));
   });
 }
@@ -249,7 +250,7 @@ function findCollected({ folder, cutoff, hasReturned, isTheirs }: Scope): Trace[
 
 /**
  * These records don't say when they were made. A student who has returned loses them only if something old has come
- * back: the next publication computes them again, with the comments and times that are left in the log.
+ * back: the next publication computes them again, with the times that are left in the log.
  */
 function findUndated(scope: Scope, hasDatedTraces: boolean): Trace[] {
   const { folder, hasReturned, isTheirs, isOld } = scope;

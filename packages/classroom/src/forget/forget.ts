@@ -31,13 +31,14 @@ import { gradebookSchema, readOverrides } from "../grade/gradebook.ts";
 import { graderHash } from "../grade/grader-hash.ts";
 import { listAttempts } from "../grade/make-gradebook.ts";
 import { resultKey } from "../grade/results.ts";
+import { readCommentLog } from "../records/comment-log.ts";
 import { readDecisions } from "../records/decisions.ts";
 import { emptyDownload, type StoredDownload } from "../records/download-log.ts";
 import { addTombstone, mentions } from "../records/forgotten.ts";
 import { updateLocalFiles } from "../records/local-files.ts";
+import { readMarks } from "../records/marks.ts";
 import { type Note, readNotes, removeNotes } from "../records/notes.ts";
 import { readPublished, updatePublished } from "../records/published.ts";
-import { readLineEntries, readMarks } from "../records/review-logs.ts";
 import { readClass } from "../standings/graded-class.ts";
 import { listExtensionsOf, removeExtensions } from "../storage/change-settings.ts";
 import { rewriteLog, timeAfter } from "../storage/log-file.ts";
@@ -60,7 +61,7 @@ export interface Forgetting {
 export function forgetStudent(root: string, dir: string, student: string): Forgetting[] {
   const folder = classFolder(dir);
   const everyone = readEveryone(folder);
-  const isOther = (row: { readonly student: string }) => row.student !== student;
+  const isOther = (row: object) => !("student" in row) || row.student !== student;
 
   const gradebook = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema) : undefined;
   const collection = readCollection(folder);
@@ -84,10 +85,10 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
     plan(folder.collected, "what was collected", (file) => writeData(file, { ...collection, submissions, inactive })),
     planLog(folder.overrides, "manual grades", readOverrides(folder.overrides).filter(isOther)),
     planLog(folder.decisions, "decisions", readDecisions(folder).filter(isOther)),
-    planLog(folder.lineComments, "comments on lines", readLineEntries(folder).filter(isOther)),
+    planLog(folder.comments, "comments", readCommentLog(folder).filter(isOther)),
     planLog(folder.reviewed, "marks as reviewed", readMarks(folder).filter(isOther)),
     ...listDrafts(folder, (id) => id === student).map((file) => plan(file, "drafts of comments")),
-    plan(folder.notes, "comments and notes", () => removeNotes(folder, (id) => id === student)),
+    plan(folder.notes, "notes", () => removeNotes(folder, (id) => id === student)),
     ...listArrivals(folder)
       .filter(({ path }) => existsSync(path))
       .map(planDownload),
@@ -144,11 +145,11 @@ function planTombstone(
   const logs = [
     readDecisions(folder),
     readOverrides(folder.overrides),
-    readLineEntries(folder),
+    readCommentLog(folder),
     readMarks(folder),
   ].flat();
   const forgotten = {
-    at: timeAfter(logs.filter((entry) => entry.student === student)),
+    at: timeAfter(logs.filter((entry) => "student" in entry && entry.student === student)),
     student,
     rows,
     classmates: everyone.filter(({ id }) => id !== student),

@@ -1,5 +1,5 @@
 /** The gradebook's schema, and manual overrides. Overrides form an append-only log, and each has a reason. */
-import { attemptNames, type Log, logToStderr } from "@workbook/intake/internal";
+import { attemptNames } from "@workbook/intake/internal";
 import * as z from "zod";
 import { appendToLog, readLog } from "../storage/log-file.ts";
 import { levelSchema } from "./results.ts";
@@ -34,6 +34,8 @@ export const gradeSchema = z.strictObject({
   isTimeUnknown: z.literal(true).optional(),
   /** The late penalty, in points out of 100. */
   penalty: z.number().nonnegative(),
+  /** The sum of the comments' points that count, out of 100. Absent if it's 0. */
+  commentPoints: z.number().optional(),
   override: overrideSchema.optional(),
   /** The choice among several attempts. */
   attempt: z
@@ -58,9 +60,10 @@ export const gradeSchema = z.strictObject({
 /** The grade of one student for one task. */
 export type Grade = z.infer<typeof gradeSchema>;
 
-/** The final points out of 100: the override, or else the grader's points minus the late penalty. */
-export function countedPoints({ points, penalty, override }: Grade): number {
-  return override?.points ?? points - penalty;
+/** The final points out of 100: the override, or else the grader's points with the late penalty and the comments'. */
+export function countedPoints(grade: Pick<Grade, "points" | "penalty" | "commentPoints" | "override">): number {
+  const { points, penalty, commentPoints = 0, override } = grade;
+  return override?.points ?? Math.max(0, points - penalty + commentPoints);
 }
 
 const taskGraderSchema = z.strictObject({
@@ -105,45 +108,4 @@ export function addOverride(file: string, override: Override): void {
 export function overrideFor(overrides: readonly Override[], student: string, task: string): Override | undefined {
   const last = overrides.findLast((override) => override.student === student && override.task === task);
   return last?.points === null ? undefined : last;
-}
-
-/** A number, perhaps with the full points or a percent sign: `16`, `16/20`, `16,5 of 20`, `80%`. */
-const pointsPattern =
-  /^\s*(?<number>\d+(?:\.\d+|,\d{1,2})?)\s*(?:(?<percent>%|percent)|(?:\/|(?:out )?of)\s*(?<scale>\d+(?:\.\d+|,\d{1,2})?))?\s*$/i;
-
-/**
- * Parses the points of an override. A bare number is out of 100 or out of the task's worth, whichever is the smaller
- * scale that it fits. For a task worth 20, 16 means 16 of 20, and 80 means 80%. Points above the maximum need their
- * scale, as in 22/20 or 110%.
- *
- * @param worth the full points in the class's own scale
- * @param tell receives a warning if a bare number is read as a percentage, or if the points are above the maximum
- * @returns points out of 100
- * @throws Error when they are not points on either scale
- */
-export function pointsGiven(text: string, worth: number, tell: Log = logToStderr): number {
-  const { number = "", percent, scale } = pointsPattern.exec(text)?.groups ?? {};
-  const parseDecimal = (digits: string) => Number(digits.replace(",", "."));
-  const points = number === "" ? Number.NaN : parseDecimal(number);
-
-  const scales = [Math.min(worth, 100), Math.max(worth, 100)].filter((candidate) =>
-    percent ? candidate === 100 : scale === undefined || candidate === parseDecimal(scale),
-  );
-  if (Number.isNaN(points) || scales.length === 0)
-    throw new Error(`write points as in ${worth}/${worth}, or a percentage as in 100%`);
-
-  const isBare = !percent && scale === undefined;
-  const outOf = isBare ? scales.find((candidate) => points <= candidate) : scales[0];
-  if (outOf === undefined)
-    throw new Error(`${number} is above the maximum; if you mean that, write ${number}/${worth} or ${number}%`);
-  const isTakenForPercentage = outOf === 100 && worth !== 100 && isBare && points > 0;
-  if (isTakenForPercentage)
-    tell(
-      `${number} counts as ${number}%. To give points on the assignment's scale, write them as in ${worth}/${worth}.`,
-    );
-
-  // Without rounding, 7.777 of 10 would be 77.77000000000001%.
-  const percentage = Number(((points / outOf) * 100).toFixed(6));
-  if (percentage > 100) tell(`${text.trim()} is above the maximum, and counts as ${percentage}%.`);
-  return percentage;
 }

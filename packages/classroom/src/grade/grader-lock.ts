@@ -2,9 +2,10 @@
  * The grader lock, `grader.json`, records a hash of each exercise's grading code at the time that the course was handed
  * out to students. A class with this file refuses to grade with any other code.
  */
-import { exerciseIds } from "@workbook/grading";
+import { existsSync } from "node:fs";
+import { exerciseIds, findRoot } from "@workbook/grading";
 import { formatRelease, readRelease } from "@workbook/grading/course";
-import { exerciseOf, readData } from "@workbook/intake/internal";
+import { type ClassFolder, exerciseOf, readClassSettings, readData } from "@workbook/intake/internal";
 import * as z from "zod";
 import { graderHash } from "./grader-hash.ts";
 
@@ -70,4 +71,23 @@ export function requireLockedGrader(file: string, root: string, tasks: readonly 
   const checkout = release.commit === undefined ? "" : `, after git checkout ${release.commit}`;
   const advice = `grade with version ${release.version}, which was handed out${checkout}; or remove the file to grade with ${formatRelease(readRelease(root))}`;
   throw new Error(`the requirements of ${changedTasks.join(", ")} differ from those locked in ${file}; ${advice}`);
+}
+
+/**
+ * Checks that this course may grade a class. Check before collecting too, which writes files that a locked version
+ * might not read.
+ * @throws Error when the class is locked to another grader
+ */
+export function requireClassGrader(root: string, { grader, settings }: ClassFolder): void {
+  if (existsSync(grader)) requireLockedGrader(grader, root, Object.keys(readClassSettings(settings, () => {}).tasks));
+}
+
+/** Says why this course may not grade a class. Returns nothing if it may. */
+export function describeOtherGrader(folder: ClassFolder): string | undefined {
+  try {
+    requireClassGrader(findRoot(import.meta.dirname), folder);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
 }

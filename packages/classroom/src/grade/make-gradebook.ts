@@ -10,7 +10,7 @@ import {
   latePolicyOf,
   settingsFor,
 } from "@workbook/intake/internal";
-import { type Grade, type Gradebook, type Override, overrideFor } from "./gradebook.ts";
+import { countedPoints, type Grade, type Gradebook, type Override, overrideFor } from "./gradebook.ts";
 import type { Result } from "./results.ts";
 import { applyWeights } from "./weights.ts";
 
@@ -82,10 +82,16 @@ export function scaleTo100({ points, outOf }: Score): number {
   return outOf === 0 ? 0 : Number(((points * 100) / outOf).toFixed(6));
 }
 
-/** Computes `final` from the override, or else from the grader's points. */
+/** Computes `final` from the override, or else from the other points. */
 export function withFinalPoints({ worth, ...grade }: Omit<Grade, "final">, override: Override | undefined): Grade {
-  const points = override?.points ?? grade.points - grade.penalty;
+  const points = countedPoints({ ...grade, override });
   return { ...grade, override, final: roundPoints((points / 100) * worth), worth };
+}
+
+/** @param shares the points of the comments that count, out of 100 */
+export function withCommentPoints({ commentPoints: _, ...grade }: Grade, shares: readonly number[]): Grade {
+  const commentPoints = Number(shares.reduce((sum, share) => sum + share, 0).toFixed(6));
+  return withFinalPoints({ ...grade, ...(commentPoints !== 0 && { commentPoints }) }, grade.override);
 }
 
 /** Lists all attempts at a task, the latest last. */

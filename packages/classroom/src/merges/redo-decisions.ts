@@ -2,15 +2,14 @@
 import { type ClassFolder, listedIn, readClassSettings } from "@workbook/intake/internal";
 import { planEmailRedo } from "../downloads/emailed-work.ts";
 import { createLookup } from "../grade/make-gradebook.ts";
-import { planCommentRedo } from "../records/cluster-comments.ts";
 import { type Decision, type History, logDecision, readHistories } from "../records/decisions.ts";
 import { findManualTime, identifyChange, type Note, readNotes, updateNotes, withManualTime } from "../records/notes.ts";
 import { setExtension } from "../storage/change-settings.ts";
 
-/** Lists the writes to make, which are none except after a merge. Points need none, because they have their own log. */
+/** Lists the writes to make, which are none except after a merge. Points and comments have their own logs. */
 export function planRedo(folder: ClassFolder): (() => void)[] {
   const noteFor = createLookup(readNotes(folder));
-  const decisionWrites = readHistories(folder).flatMap((history) => {
+  return readHistories(folder).flatMap((history) => {
     const { student, task, decisions, unmerged } = history;
     const subjectOf = ({ kind, hash, download }: Decision) => download ?? `${kind} ${hash}`;
     const latest = decisions.filter((row) => row === decisions.findLast((last) => subjectOf(last) === subjectOf(row)));
@@ -33,12 +32,10 @@ export function planRedo(folder: ClassFolder): (() => void)[] {
     };
     return unmerged.length > 0 ? [...writes, finishMerge] : writes;
   });
-  return [...decisionWrites, ...planCommentRedo(folder)];
 }
 
 /** Returns the same object if it has the decision already. */
 function applyToNote(note: Note, { kind, value, hash = "" }: Decision): Note {
-  if (kind === "comment" && value !== (note.comment ?? "")) return { ...note, comment: value };
   if (kind === "handed-in" && value !== (findManualTime(note, hash) ?? "")) return withManualTime(note, hash, value);
 
   const { earlierResult } = note;

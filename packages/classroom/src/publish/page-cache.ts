@@ -13,7 +13,6 @@ import type { Original } from "../reasons/reasons.ts";
 import { fingerprint, fingerprintCourse } from "../records/fingerprint.ts";
 import type { Report } from "../report/page.ts";
 import { getStanding } from "../standings/graded-class.ts";
-import { listLineComments } from "../standings/line-comments.ts";
 
 const indexSchema = z.object({
   /** By key: the size and date of the file that has the page, and for an archive, where in it. */
@@ -82,8 +81,8 @@ export class PageCache {
   describeStudent(student: string): unknown[] {
     const { data } = this.#report;
     const tasks = data.tasks.map((task) => {
-      const { grade, gap } = getStanding(data, student, task);
-      return [grade, gap, data.noteFor(student, task)?.comment, listLineComments(data, student, task)];
+      const { grade, gap, comments } = getStanding(data, student, task);
+      return [grade, gap, comments];
     });
     return [tasks, this.#commentsByStudent.get(student)];
   }

@@ -20,7 +20,7 @@ import { findLastOnTime } from "../feedback/concealment.ts";
 import { type Grade, type Gradebook, gradebookSchema } from "../grade/gradebook.ts";
 import { createLookup, withFinalPoints } from "../grade/make-gradebook.ts";
 import { describeReason, type Reason } from "../reasons/reasons.ts";
-import { type Decision, type History, readHistories } from "../records/decisions.ts";
+import { type History, readHistories } from "../records/decisions.ts";
 import {
   hashRecords,
   identifyGrade,
@@ -31,11 +31,12 @@ import {
 import { isAccepted, type Note, updateNotes } from "../records/notes.ts";
 import { type PublishedGrade, readPublished, updatePublished } from "../records/published.ts";
 import { loadSolutionsPages } from "../report/solutions-page.ts";
+import { isResubmitted } from "../standings/class-data.ts";
+import { listPointsChanges } from "../standings/comments.ts";
 import {
   type ClassData,
   exportedPoints,
   getStanding,
-  isResubmitted,
   listGradeStandings,
   readClass,
   type Standing,
@@ -148,7 +149,8 @@ interface Staged {
 
 function installFiles({ staging, installExports, hasNewPoints, ...shown }: Staged, revision: Revision) {
   const folder = classFolder(shown.data.dir);
-  const { concealed, revealed } = listConcealments(shown.data, folder);
+  const concealed = listConcealed(shown.data);
+  const revealed = listRevealed(shown.data, folder);
   if (existsSync(folder.report)) renameWithRetry(folder.report, join(staging, "old-report"));
   renameWithRetry(join(staging, "report"), folder.report);
   const { hasNewTable, ...exports } = installExports();
@@ -164,24 +166,25 @@ function installFiles({ staging, installExports, hasNewPoints, ...shown }: Stage
   return { ...exports, ...shown, report: join(folder.report, "index.html"), concealed, revealed, hasChanged };
 }
 
-/**
- * Lists the tasks whose hidden requirements are concealed by default, and those for which that has ended since the last
- * report. `until` is `null` for a task without a deadline.
- */
-function listConcealments(data: ClassData, { report }: ClassFolder) {
+/** Lists the tasks whose hidden requirements are concealed by default, with the time at which that ends. */
+function listConcealable(data: ClassData) {
   const hasHidden = ({ records }: Standing) => records.some(({ visibility }) => visibility === "hidden");
   const standings = data.settings.showHiddenRequirements === undefined ? listGradeStandings(data) : [];
   const tasks = data.tasks.filter((task) => standings.some((row) => row.task === task && hasHidden(row)));
+  return tasks.map((task) => ({ task, ms: findLastOnTime(data.settings, task) }));
+}
 
+/** `until` is `null` for a task without a deadline. */
+export function listConcealed(data: ClassData) {
+  const toTime = (ms: number) => DateTime.fromMillis(ms, { zone: zoneOf(data.settings) }).toISO();
+  return listConcealable(data).flatMap(({ task, ms }) => (Date.now() <= ms ? { task, until: toTime(ms) } : []));
+}
+
+/** Lists the tasks whose concealment has ended since the last report. */
+function listRevealed(data: ClassData, { report }: ClassFolder): string[] {
   const now = Date.now();
   const lastReportMs = statSync(join(report, "index.html"), { throwIfNoEntry: false })?.mtimeMs ?? now;
-  const ends = tasks.map((task) => ({ task, ms: findLastOnTime(data.settings, task) }));
-  const toTime = (ms: number) => DateTime.fromMillis(ms, { zone: zoneOf(data.settings) }).toISO();
-
-  return {
-    concealed: ends.filter(({ ms }) => now <= ms).map(({ task, ms }) => ({ task, until: toTime(ms) })),
-    revealed: ends.filter(({ ms }) => lastReportMs <= ms && ms < now).map(({ task }) => task),
-  };
+  return listConcealable(data).flatMap(({ task, ms }) => (lastReportMs <= ms && ms < now ? task : []));
 }
 
 function listNewPoints(record: readonly PublishedGrade[], current: ClassData) {
@@ -258,7 +261,7 @@ function addGrades(record: readonly PublishedGrade[], current: ClassData, decide
     const { student, task, grade } = standing;
     const value = { points: exportedPoints(standing) ?? null, worth: grade.worth };
     const stored = recordOf(student, task) ?? { student, task, values: [] };
-    const old = withDecisions(stored, historyOf(student, task), decided);
+    const old = withDecisions(stored, historyOf(student, task), current, decided);
     const cells = cellsOf(student, task);
 
     const added = addValue(old, value, cells);
@@ -273,19 +276,27 @@ function addGrades(record: readonly PublishedGrade[], current: ClassData, decide
 }
 
 /** A Git merge can drop what a colleague has published, but not the decisions that led to it. */
-function withDecisions(record: PublishedGrade, history: History | undefined, decided: Decided): PublishedGrade {
-  const decisions = history?.decisions.filter(({ kind }) => kind !== "comment") ?? [];
+function withDecisions(
+  record: PublishedGrade,
+  history: History | undefined,
+  data: ClassData,
+  decided: Decided,
+): PublishedGrade {
+  const decisions = [
+    ...(history?.decisions.filter(({ kind }) => kind !== "comment") ?? []),
+    ...listPointsChanges(data, record.student, record.task).map(({ at }) => ({ at, kind: "points" })),
+  ].sort((left, right) => Date.parse(left.at) - Date.parse(right.at));
   const unseen = decisions.slice(record.decisions ?? 0);
-  if (!history || unseen.length === 0) return record;
+  if (unseen.length === 0) return record;
 
   // No file has held what was decided here and then replaced here.
   const own = unseen.filter(({ at }) => decided.some((decision) => decision.at === at));
-  const isReplaced = (decision: Decision) =>
+  const isReplaced = (decision: (typeof own)[number]) =>
     own.includes(decision) && decision !== own.findLast(({ kind }) => kind === decision.kind);
   const publishable = unseen.filter((decision) => !isReplaced(decision));
 
   const subjects = new Set(publishable.map(({ kind }) => (kind === "withdraw" ? "email" : kind)));
-  const mayHideChange = subjects.size < publishable.length || history.concurrent.length > 0;
+  const mayHideChange = subjects.size < publishable.length || !!history?.concurrent.length;
   const changedAt = Math.max(record.changedAt ?? 0, Date.parse(lastOf(unseen).at));
   return { ...record, decisions: decisions.length, ...(mayHideChange && { changedAt }) };
 }
@@ -364,6 +375,8 @@ function explainChange(
   if (!hasSameOverride) return { ...change, by: "override", ...(!grade.override && { isRemoved: true }) };
   if (wasEdited(old)) return { ...change, by: "edit" };
   if (isNewWork) return { ...change, by: isWithdrawal ? "withdrawal" : "submission" };
+
+  if (old.commentPoints !== grade.commentPoints && old.key === grade.key) return { ...change, by: "comments" };
 
   const oldGrader = findOrigin(old, published, current)?.grader;
   const hasOtherGrader = oldGrader !== findOrigin(grade, current.gradebook, current)?.grader;

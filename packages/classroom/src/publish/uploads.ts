@@ -77,8 +77,7 @@ export function stageExports(options: FeedbackOptions & { readonly formats?: For
       problems.push(`no upload has the grades of ${task}; download its table, or name its assignment with --column`);
 
   for (const [platform, how] of Object.entries(feedbackSteps)) {
-    const ownTables = filled.filter(({ participants, file }) => participants && file.startsWith(platform));
-    const archives = ownTables.length === 0 ? [] : writeFeedback(ownTables, platform, options);
+    const archives = writeFeedback(filled, platform, options);
     for (const { file, students } of archives) if (students > 0) staged.push({ file, how });
   }
 
@@ -153,7 +152,7 @@ function listUploadFiles({ exports }: ClassFolder): string[] {
 type EditedTable = { file: string; copy: string };
 
 export function describeEditedTable({ file, copy }: EditedTable): string {
-  return `${file} was changed after the last run, and each run replaces it. Your version is in ${copy}; to change a grade for good, use --points`;
+  return `${file} was changed after the last run, and each run replaces it. Your version is in ${copy}; to change a grade for good, grade it manually`;
 }
 
 const feedbackSteps = {

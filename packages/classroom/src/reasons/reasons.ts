@@ -5,8 +5,9 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
-import { describeProblem, type Problem, shortNameOf, toMessage } from "@workbook/intake/internal";
+import { type ClassSettings, describeProblem, type Problem, shortNameOf, toMessage } from "@workbook/intake/internal";
 import * as z from "zod";
+import { formatTime } from "./times.ts";
 
 type Text = readonly [why: string, next: string];
 
@@ -44,6 +45,16 @@ type LowerBound = { days: number; absent?: { on: string; days: number } };
 /** An entry of the log of decisions. */
 type Decided = { at: string; by: string; kind: string; value: string };
 
+/** One version of a comment. `points` are as the instructor would read them, and an empty text is a deletion. */
+type CommentVersion = { at: string; by: string; text: string; points: string };
+
+/** What a sentence needs to know about the class. */
+interface Wording {
+  /** The class's folder, as commands should name it. */
+  readonly classPath: string;
+  readonly formatTime: (iso: string) => string;
+}
+
 /** A comment that is stored under `names`, which no cluster has. Its failures are in `clusters`, as far as we know. */
 type StrandedComment = { text: string; names: readonly string[]; clusters: readonly string[] };
 
@@ -67,6 +78,7 @@ const causes = {
   submission: "a new submission arrived",
   withdrawal: "emailed work was withdrawn",
   settings: "a deadline, a time or a setting changed",
+  comments: "the points of its comments changed",
   regrade: "it was graded again",
   other: "it is lower than when it was last published",
   edit: "gradebook.json was edited, but each run computes it anew; set a grade with --points instead",
@@ -106,14 +118,14 @@ const texts = {
     "a new submission arrived after you set the grade manually, and your grade still counts",
     checkPage,
   ],
-  "decisions-met": ({ decisions }: { decisions: readonly Decided[] }) => [
-    `decisions from different copies met in a Git merge: ${decisions.map(describeDecision).join(", then ")}`,
+  "decisions-met": ({ decisions }: { decisions: readonly Decided[] }, wording: Wording) => [
+    `decisions from different copies met in a Git merge: ${decisions.map((decision) => describeDecision(decision, wording)).join(", then ")}`,
     "the later one of each kind counts, and manual points outrank the rest; if that's wrong, decide again",
   ],
   /** `value` is the last extension in the log, and `current` the one in `class.json`. Either can be empty. */
-  "extension-differs": ({ current, ...decision }: Omit<Decided, "kind"> & { current: string }) => [
-    `${describeDecision({ ...decision, kind: "due" })} doesn't count, because class.json has ${current ? `the extension ${current}` : "no extension"} after a Git merge or an edit`,
-    "to let it count, pass that --due again with --student",
+  "extension-differs": ({ current, ...decision }: Omit<Decided, "kind"> & { current: string }, wording: Wording) => [
+    `${describeDecision({ ...decision, kind: "due" }, wording)} doesn't count, because class.json has ${current ? `the extension ${wording.formatTime(current)}` : "no extension"} after a Git merge or an edit`,
+    "to let it count, give the extension again with --due",
   ],
   /** `source` is the id of a task or a student. */
   "decisions-orphaned": ({ source, file }: { source: string; file: string }) => [
@@ -121,6 +133,18 @@ const texts = {
     `to let them count, add ${source} to ${file} again`,
   ],
   "comment-stranded": describeStrandedComment,
+  /** Only a comment on a failure has a `cluster`. */
+  "comments-met": (
+    { versions, cluster }: { versions: readonly CommentVersion[]; cluster?: string },
+    wording: Wording,
+  ) => [
+    `versions of one comment${cluster ? ` on failure group ${cluster}` : ""} met in a Git merge: ${versions.map((version) => describeVersion(version, wording)).join(", then ")}`,
+    "the page has each text, and only the later points count; edit the comment to settle it",
+  ],
+  "points-lapsed": ({ text, points }: Pick<CommentVersion, "text" | "points">) => [
+    `${points} for "${text}" no longer counts, because it's about an attempt that doesn't`,
+    "if it still applies, comment on the attempt that counts",
+  ],
   "work-lost": (_: { hash: string }) => [
     "a Git merge dropped a submission from collected.json, and forget has emptied the download that had it",
     "download the submissions again, and pass them to the command",
@@ -225,9 +249,9 @@ const texts = {
     const [fact, advice = ""] = toMessage(problem);
     return [`${source}: ${fact}`, advice];
   },
-} satisfies Record<string, (data: never, classPath: string) => Text>;
+} satisfies Record<string, (data: never, wording: Wording) => Text>;
 
-function describeChange({ from, to, by, isRemoved, detail, requirements }: Change, classPath: string): Text {
+function describeChange({ from, to, by, isRemoved, detail, requirements }: Change, { classPath }: Wording): Text {
   const cause = detail === undefined ? causes[by] : `the grader changed${detail && ` from ${detail}`}`;
   const change = `from ${from} to ${typeof to === "number" ? to : `empty (${to})`}`;
   if (isRemoved) return [`changed ${change}: the manual grade was removed`, checkPage];
@@ -241,7 +265,7 @@ function describeChange({ from, to, by, isRemoved, detail, requirements }: Chang
   ];
 }
 
-function describePendingFall({ from, to, detail, requirements }: PendingFall, classPath: string): Text {
+function describePendingFall({ from, to, detail, requirements }: PendingFall, { classPath }: Wording): Text {
   const outcome = typeof to === "number" ? `gives ${to}` : `reaches ${to}`;
   const losses = requirements.length === 0 ? "" : `, with fewer points on ${requirements.join(", ")}`;
   return [
@@ -250,24 +274,30 @@ function describePendingFall({ from, to, detail, requirements }: PendingFall, cl
   ];
 }
 
-function describeStrandedComment({ text, names, clusters }: StrandedComment, classPath: string): Text {
+function describeStrandedComment({ text, names, clusters }: StrandedComment, { classPath }: Wording): Text {
   const command = `npm run class -- ${classPath} --cluster`;
   const place =
     clusters.length > 0
       ? `its failures are now in ${clusters.join(", ")}, so check who else is, and comment there again`
-      : "if it still applies, comment again on a cluster of the report's first page";
+      : "if it still applies, comment again on a failure group of the report's first page";
   return [
     `a regrade changed the failing runs, so this comment no longer reaches all of its students: "${text}"`,
     `${place}: ${command} ${clusters.join() || "NAME"} --comment TEXT; then take it off this list: ${command} ${names.join()} --comment ""`,
   ];
 }
 
-function describeDecision({ at, by, kind, value }: Decided): string {
+function describeDecision({ at, by, kind, value }: Decided, { formatTime }: Wording): string {
   const phrases: Readonly<Record<string, string>> = {
     email: `emailed work ${value}`,
     "keep-grades": value ? "--keep-grades" : "--no-keep-grades",
   };
-  return `${phrases[kind] ?? `--${kind} "${value}"`} (${by}, ${at.slice(0, 10)} ${at.slice(11, 16)} UTC)`;
+  const isTime = kind === "due" || kind === "handed-in";
+  return `${phrases[kind] ?? `--${kind} "${isTime ? formatTime(value) : value}"`} (${by}, ${formatTime(at)})`;
+}
+
+function describeVersion({ at, by, text, points }: CommentVersion, { formatTime }: Wording): string {
+  const content = text === "" ? "its deletion" : `${points && `${points} `}"${text}"`;
+  return by === "" ? content : `${content} (${by}, ${formatTime(at)})`;
 }
 
 function describeAttempt({ isUncounted }: Suspect): string {
@@ -324,9 +354,10 @@ export type Reason = { [One in Code]: { readonly code: One } & Readonly<Data<One
 
 export const reasonSchema = z.custom<Reason>((value) => Object.hasOwn(texts, (value as Reason | null)?.code ?? ""));
 
-/** @param classPath the class's folder, as commands should name it */
-export function describeReason(reason: Reason, classPath = "CLASS"): { why: string; next: string } {
-  const [why, next] = (texts[reason.code] as (data: Reason, classPath: string) => Text)(reason, classPath);
+/** Without the class's settings, times are as they're stored. */
+export function describeReason(reason: Reason, classPath = "CLASS", settings?: ClassSettings) {
+  const wording = { classPath, formatTime: (iso: string) => (settings ? formatTime(iso, settings) : iso) };
+  const [why, next] = (texts[reason.code] as (data: Reason, wording: Wording) => Text)(reason, wording);
   return { why, next };
 }
 

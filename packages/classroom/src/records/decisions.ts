@@ -16,7 +16,10 @@ const decisionSchema = z.strictObject({
   task: z.string(),
   /** How many decisions on this grade its author's copy had. Two with the same number didn't know of each other. */
   seen: z.number().int().nonnegative(),
-  /** `merge` is no decision. It records that the concurrent ones before it have been applied. */
+  /**
+   * `merge` is no decision. It records that the concurrent ones before it have been applied. Only releases up to
+   * 0.9.0 log a `comment` here.
+   */
   kind: z.enum(["points", "due", "handed-in", "comment", "keep-grades", "email", "withdraw", "merge"]),
   /** An empty string takes the decision back. */
   value: z.string(),

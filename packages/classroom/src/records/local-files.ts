@@ -54,8 +54,8 @@ export function updateLocalFiles(folder: ClassFolder, change: Partial<LocalFiles
 
 /** The files that a decision can change, apart from the marks, which no report or export shows. */
 export function listDecisionFiles(folder: ClassFolder): string[] {
-  const { settings, overrides, decisions, notes, comments, commentLog, lineComments } = folder;
-  return [settings, overrides, decisions, notes, comments, commentLog, lineComments];
+  const { settings, overrides, decisions, notes, comments, formerComments, formerCommentLog } = folder;
+  return [settings, overrides, decisions, notes, comments, formerComments, formerCommentLog];
 }
 
 /** The files from which the report and the exports are made. Submissions and results are named there by their hashes. */

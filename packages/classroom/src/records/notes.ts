@@ -24,7 +24,7 @@ const earlierResultSchema = z.strictObject({
 const noteSchema = z.strictObject({
   student: z.string(),
   task: z.string(),
-  /** A comment for the student's page. */
+  /** Only in version 1 of the file. See `migrations/former-comments.ts`. */
   comment: z.string().optional(),
   /** A submission time that the instructor entered. It applies only to the work with this hash. */
   handedIn: timeSchema.optional(),
@@ -44,7 +44,8 @@ const noteSchema = z.strictObject({
   accepted: z.array(z.string()).optional(),
 });
 const notesSchema = z.strictObject({
-  schema: z.literal("workbook.notes/1"),
+  /** Version 2 says that all comments are in their own log. Releases up to 0.9.0 would miss them, and so refuse it. */
+  schema: z.literal(["workbook.notes/1", "workbook.notes/2"]),
   notes: z.array(noteSchema),
   /** The names of work that matches no student, and that the instructor has accepted as such. */
   acceptedUnmatched: z.array(z.string()).optional(),
@@ -75,6 +76,16 @@ function writeNotesFile({ notes }: ClassFolder, file: z.infer<typeof notesSchema
 
 export function readNotes(folder: ClassFolder): Note[] {
   return readNotesFile(folder).notes;
+}
+
+export function areNotesUpgraded(folder: ClassFolder): boolean {
+  return readNotesFile(folder).schema === "workbook.notes/2";
+}
+
+export function upgradeNotes(folder: ClassFolder): void {
+  const file = readNotesFile(folder);
+  const notes = file.notes.map(({ comment: _, ...note }) => note);
+  writeNotesFile(folder, { ...file, schema: "workbook.notes/2", notes });
 }
 
 export function readAcceptedUnmatched(folder: ClassFolder): string[] {

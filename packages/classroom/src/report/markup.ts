@@ -6,7 +6,7 @@ import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser } from "@lezer/javascript";
 import { memoize } from "@workbook/intake/internal";
 import MarkdownIt from "markdown-it";
-import { Html, html, maxCachedParts } from "./page.ts";
+import { Html, type HtmlValue, html, maxCachedParts } from "./page.ts";
 
 const typescript = parser.configure({ dialect: "ts" });
 const highlighter = tagHighlighter([
@@ -61,8 +61,8 @@ export function renderCodeSpans(text: string): Html {
 }
 
 /** Renders an instructor's comment. Its only markup is code: between backticks, or in a fenced block. */
-export function renderComment(text: string): Html {
+export function renderComment(text: string, prefix: HtmlValue = ""): Html {
   const parts = text.split(/\n?^```\w*\n(.*?)\n```$\n?/ms);
   const rendered = parts.map((part, index) => (index % 2 === 0 ? renderCodeSpans(part) : html`<pre>${part}</pre>`));
-  return html`<div class="comment">${rendered}</div>`;
+  return html`<div class="comment">${prefix}${rendered}</div>`;
 }

@@ -1,14 +1,16 @@
 /** Reads what has been decided so far. Each value has a version, which a decision names to say what it replaces. */
-import { classFolder, grouped, hashFile, readClassSettings, type Student } from "@workbook/intake/internal";
+import { firstOf } from "@workbook/harness/internal";
+import { classFolder, grouped, hashFile, readClassSettings, type Student, unique } from "@workbook/intake/internal";
 import { lookAt } from "../attention/needs-attention.ts";
 import { type Cluster, findClusters } from "../failures/clusters.ts";
 import { createLookup } from "../grade/make-gradebook.ts";
+import { formatCommentPoints } from "../grade/typed-points.ts";
 import { describeReason } from "../reasons/reasons.ts";
 import { hashRecords } from "../records/local-files.ts";
+import { readMarks } from "../records/marks.ts";
 import { findManualTime } from "../records/notes.ts";
-import { readMarks } from "../records/review-logs.ts";
-import { type ClassData, readClass } from "../standings/graded-class.ts";
-import { listLineComments, versionOf } from "../standings/line-comments.ts";
+import { versionOf } from "../standings/comments.ts";
+import { type ClassData, getStanding, readClass, worthOf } from "../standings/graded-class.ts";
 
 /** Returns a function that reads the class. It returns the same object until one of the class's records changes. */
 export function openClass(dir: string) {
@@ -44,13 +46,11 @@ export function readReviewState(data: ClassData, student: string, task: string) 
   const note = data.noteFor(student, task);
   const hash = data.submissionOf(student, task)?.hash ?? "";
   const { final, worth, override } = data.gradeOf(student, task) ?? {};
-  const text = note?.comment ?? "";
   const time = findManualTime(note, hash) ?? "";
   // The class's data has Moodle's extensions too.
   const due = readClassSettings(classFolder(data.dir).settings, () => {}).tasks[task]?.extensions?.[student] ?? "";
 
   return {
-    comment: { text, version: versionOf(text) },
     points: {
       points: override ? `${final}/${worth}` : "",
       reason: override?.reason ?? "",
@@ -59,8 +59,10 @@ export function readReviewState(data: ClassData, student: string, task: string) 
     due: { due, version: versionOf(due) },
     handedIn: { time, version: versionOf(`${hash} ${time}`) },
     reviewed: { isReviewed: createReviewedTest(data)(student, task), version: versionOf(hash) },
-    accepted: (note?.acceptedReasons ?? []).map((reason) => ({ reason, why: describeReason(reason).why })),
-    lineComments: listLineComments(data, student, task),
+    accepted: (note?.acceptedReasons ?? []).map((reason) => ({
+      reason,
+      why: describeReason(reason, undefined, data.settings).why,
+    })),
   };
 }
 
@@ -88,13 +90,24 @@ export function listUnreviewed(data: ClassData, task: string): Student[] {
   return data.students.filter(({ id }) => hasWork(id) && !isReviewed(id, task));
 }
 
-/** Lists the texts of a task's comments, the most used first. */
-export function listEarlierComments(data: ClassData, clusters: readonly Cluster[], task: string): string[] {
-  const texts = [
-    ...data.students.flatMap(({ id }) => listLineComments(data, id, task).map(({ text }) => text)),
-    ...data.students.flatMap(({ id }) => data.noteFor(id, task)?.comment || []),
-    ...clusters.flatMap(({ comment, example }) => (comment && example.exercise === task ? comment : [])),
-  ];
-  const uses = [...grouped(texts, (text) => text)];
-  return uses.sort(([, left], [, right]) => right.length - left.length).map(([text]) => text);
+/** A comment to reuse, with its points on the task's scale, and the number of students who have it. */
+export type EarlierComment = ReturnType<typeof listEarlierComments>[number];
+
+/** Lists a task's different comments, the most used first. */
+export function listEarlierComments(data: ClassData, clusters: readonly Cluster[], task: string) {
+  const onWork = data.students.flatMap(({ id }) =>
+    getStanding(data, id, task).comments.map(({ text, points }) => {
+      return { text, points: formatCommentPoints(points, worthOf(data, task)), students: [id] };
+    }),
+  );
+  const onFailures = clusters.flatMap(({ comment: text, example, students }) =>
+    text && example.exercise === task ? { text, points: "", students } : [],
+  );
+
+  const uses = grouped([...onWork, ...onFailures], ({ text, points }) => `${points} ${text}`);
+  const comments = [...uses.values()].map((copies) => {
+    const { text, points } = firstOf(copies);
+    return { text, points, count: unique(copies.flatMap(({ students }) => students)).length };
+  });
+  return comments.sort((left, right) => right.count - left.count);
 }

@@ -1,15 +1,18 @@
 /** Renders the top of a served report's first page: how far the review is, and the files to upload. */
 import { basename, relative, sep } from "node:path";
 import { plural } from "@workbook/harness/internal";
-import { classFolder } from "@workbook/intake/internal";
-import { listPersonalPages } from "../publish/feedback-archives.ts";
+import { classFolder, grouped } from "@workbook/intake/internal";
+import { listUndelivered, undeliveredAdvice } from "../exports/delivery.ts";
+import { listConcealed } from "../publish/publish.ts";
 import { renderKey } from "../report/controls/form.ts";
 import { type Html, html, type Report, studentLinks } from "../report/page.ts";
 import { formatPath } from "../report/widgets.ts";
 import { listDraftedStudents } from "../review/drafts.ts";
 import { listUnreviewed } from "../review/state.ts";
 import type { ClassData } from "../standings/graded-class.ts";
+import { listOtherDueDates } from "../standings/moodle-dates.ts";
 import { type FilesState, readFilesState } from "../transaction/files.ts";
+import { describeNotice, type Notice } from "../transaction/notices.ts";
 
 export function renderOverview(report: Report): Html {
   return html`<div class="overview" data-live><div><h2>Review</h2>${renderProgress(report.data)}</div>
@@ -44,7 +47,7 @@ They aren't up to date.</p><p class="muted">They're also written when you stop t
   const items = uploads.map(({ file, how, changes, warning }) => {
     const path = locateUpload(data.dir, file).split("/").map(encodeURIComponent).join("/");
     if (changes === 0) return html`<p class="muted">${basename(file)} isn't needed: it has no change to import.</p>`;
-    return html`<p><a download href="${path}"><b>${basename(file)}</b></a>${changes !== undefined && `, with ${plural(changes, "grade")}`}<br>
+    return html`<p><a href="${path}"><b>${basename(file)}</b></a>${changes !== undefined && `, with ${plural(changes, "grade")}`}<br>
 <span class="muted">${how}</span>${warning && html`<br>${warning}`}</p>`;
   });
   const noTable = html`<p>To get a table that you can upload, download your platform's gradebook and pass it to
@@ -56,9 +59,19 @@ They aren't up to date.</p><p class="muted">They're also written when you stop t
     items.push(html`<p>Late work has lost its points already, so turn off Canvas's own deduction before you import:
 Grades, Settings, Late Policies.</p>`);
 
-  const personal = listPersonalPages(data).map(
-    ({ student, name, task }) => html` <a download href="students/${student}.html">${name}</a> (${task})`,
-  );
-  const groupAdvice = html`<p>A group's feedback leaves out what is personal, so send these pages yourself:${personal}</p>`;
-  return html`${items.length > 0 ? items : noTable}${problems.map((text) => html`<p>${text}</p>`)}${personal.length > 0 && groupAdvice}`;
+  const notices: Notice[] = [
+    ...listConcealed(data).map((entry) => ({ code: "concealed", ...entry }) as const),
+    ...listOtherDueDates(data).map((dates) => ({ code: "other-due-date", ...dates }) as const),
+  ];
+  const remarks = [...problems, ...notices.map((notice) => describeNotice(notice, "browser"))];
+  return html`${items.length > 0 ? items : noTable}${remarks.map((text) => html`<p>${text}</p>`)}${renderUndelivered(data)}`;
+}
+
+function renderUndelivered(data: ClassData): Html[] {
+  return [...grouped(listUndelivered(data), ({ cause }) => cause)].map(([cause, pages]) => {
+    const links = pages.map(
+      ({ student, name, task }) => html` <a download href="students/${student}.html">${name}</a> (${task})`,
+    );
+    return html`<p>${undeliveredAdvice[cause]}${links}</p>`;
+  });
 }

@@ -110,7 +110,9 @@ export class ReviewSite {
 
     if (folder === "uploads") {
       const upload = readFilesState(this.dir).uploads.find(({ file }) => locateUpload(this.dir, file) === path);
-      if (!upload) throw new HttpError(404, "This file is out of date. Reload the first page, and write the files.");
+      // The link is from an earlier state of the first page, which now says that the files have to be written.
+      if (!upload) return void response.writeHead(302, { location: `${this.base}index.html?outdated#files` }).end();
+
       response.setHeader("content-disposition", "attachment");
       return send(response, 200, "application/octet-stream", readFileSync(upload.file));
     }
@@ -121,8 +123,10 @@ export class ReviewSite {
   }
 
   private async call(path: string, body: unknown): Promise<unknown> {
-    if (path === "api/decisions")
-      return (await this.track(decide(this.dir, decisionSchema.parse(body)))).map(describeNotice);
+    if (path === "api/decisions") {
+      const notices = await this.track(decide(this.dir, decisionSchema.parse(body)));
+      return notices.map((notice) => describeNotice(notice, "browser"));
+    }
     if (path === "api/files") return { isCurrent: (await this.writeOnce()).isCurrent };
 
     const report = this.report.update();

@@ -8,9 +8,9 @@ import { listTopics } from "../report/debrief/topics.ts";
 import { getMaterials } from "../report/materials.ts";
 import type { Report } from "../report/page.ts";
 import { similarityPage } from "../report/similarity.ts";
-import { groupPage, studentPage } from "../report/submission/student-page.ts";
+import { platformPage, studentPage } from "../report/submission/student-page.ts";
 import { listUnreviewed, openClass } from "../review/state.ts";
-import { findGroups } from "../standings/groups.ts";
+import { findPlatformView } from "../standings/platform-view.ts";
 import { renderOverview } from "./overview.ts";
 
 export class ServedReport implements Report {
@@ -72,7 +72,7 @@ export class ServedReport implements Report {
   }
 
   private renderStudent(folder: string | undefined, id: string): string | undefined {
-    const { root, data, clusters } = this;
+    const { data } = this;
     const index = data.students.findIndex((student) => student.id === id);
     const student = data.students[index];
     if (!student) return undefined;
@@ -80,9 +80,8 @@ export class ServedReport implements Report {
 
     const task = data.tasks.find((candidate) => folder === `feedback/${candidate}`);
     if (task !== undefined) {
-      const report = { root, clusters, data: { ...data, tasks: [task] } };
-      const shared = findGroups(data, task).get(id)?.shared;
-      return shared ? groupPage(shared, report) : studentPage(student, { report, reader: "student" });
+      const view = findPlatformView(data, id, task);
+      return view.reader === "nobody" ? this.renderStudent("students", id) : platformPage(view, this);
     }
     if (folder !== "instructor") return undefined;
 

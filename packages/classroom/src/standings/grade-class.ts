@@ -24,7 +24,7 @@ import {
 import { readSubmissions } from "../downloads/submission-times.ts";
 import { type Gradebook, gradebookSchema, readOverrides } from "../grade/gradebook.ts";
 import { graderHash } from "../grade/grader-hash.ts";
-import { requireLockedGrader } from "../grade/grader-lock.ts";
+import { requireClassGrader } from "../grade/grader-lock.ts";
 import { createLookup, eligibleAttempts, makeGradebook, scoreResult } from "../grade/make-gradebook.ts";
 import { createResult, type Job, type JobOptions, Pool } from "../grade/pool.ts";
 import { QueueConsumer, QueueProducer, type SentJob } from "../grade/queue.ts";
@@ -142,15 +142,6 @@ export class ClassToGrade {
   private keyOf({ task, hash }: CollectedSubmission): string {
     return resultKey(task, hash, this.graders.get(task) ?? "");
   }
-}
-
-/**
- * Checks that this course may grade a class. Check before collecting too, which writes files that a locked version
- * might not read.
- * @throws Error when the class is locked to another grader
- */
-export function requireClassGrader(root: string, { grader, settings }: ClassFolder): void {
-  if (existsSync(grader)) requireLockedGrader(grader, root, Object.keys(readClassSettings(settings, () => {}).tasks));
 }
 
 /** The graders to use. */

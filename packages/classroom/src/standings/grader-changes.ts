@@ -7,7 +7,14 @@
  */
 import { type CollectedSubmission, settingsFor } from "@workbook/intake";
 import type { Grade, Gradebook } from "../grade/gradebook.ts";
-import { computeGrade, eligibleAttempts, listAttempts, scoreResult, sumPoints } from "../grade/make-gradebook.ts";
+import {
+  computeGrade,
+  eligibleAttempts,
+  listAttempts,
+  scoreResult,
+  sumPoints,
+  withCommentPoints,
+} from "../grade/make-gradebook.ts";
 import { type Result, resultKey } from "../grade/results.ts";
 import type { Reason } from "../reasons/reasons.ts";
 import { type EarlierResult, type Note, stillCounts } from "../records/notes.ts";
@@ -131,14 +138,15 @@ export function findPendingFall(grade: Grade, data: ClassData): PendingFall | un
   return { code: "would-fall", from: grade.final, to, requirements, detail: describeReleases(earlier, task, data) };
 }
 
-/** Computes a grade again from one grader's stored results. */
+/** Computes a grade again from one grader's stored results, with the same comments. */
 function regrade(grade: Grade, submission: CollectedSubmission, grader: string, data: ClassData): Grade | undefined {
   const { task, worth } = grade;
   const resultOf = ({ hash }: CollectedSubmission) => data.resultOf({ ...grade, key: resultKey(task, hash, grader) });
 
   // The results have the gradebook's weights already.
   const tasks = { [task]: { ...data.settings.tasks[task], worth, weights: undefined } };
-  return computeGrade(submission, { settings: { ...data.settings, tasks }, resultOf });
+  const regraded = computeGrade(submission, { settings: { ...data.settings, tasks }, resultOf });
+  return regraded && withCommentPoints(regraded, [grade.commentPoints ?? 0]);
 }
 
 function describeReleases(earlier: EarlierResult, task: string, { gradebook }: ClassData): string {

@@ -1,7 +1,4 @@
-/**
- * Finds the groups of a task, and what their members have in common. Platforms show the feedback on a group's upload to
- * every member, so it may have nothing that is meant for one of them.
- */
+/** Finds the groups of a task, and the signs of groups whose members the class doesn't know. */
 import {
   type CollectedSubmission,
   classFolder,
@@ -9,42 +6,49 @@ import {
   grouped,
   knownStudents,
   listArrivals,
+  memoize,
   People,
   problemsOf,
-  settingsFor,
+  roleOf,
 } from "@workbook/intake/internal";
-import type { Grade } from "../grade/gradebook.ts";
-import { listAttempts, withFinalPoints } from "../grade/make-gradebook.ts";
+import { listAttempts } from "../grade/make-gradebook.ts";
 import { findPlatformSource } from "../tables/worksheet.ts";
-import { countedAttempt } from "./attempts.ts";
-import { type ClassData, getStanding, type Standing } from "./graded-class.ts";
+import type { ClassData } from "./class-data.ts";
 
-export interface Group {
-  /** How the group's own work stands, without any member's manual grade or extension. Absent if it counts for nobody. */
-  readonly shared: (Standing & { readonly grade: Grade }) | undefined;
+/** The submissions of a group's members. It's empty if a student may be in a group, but we don't know with whom. */
+export type Group = readonly CollectedSubmission[];
+
+const groupsByCollection = new WeakMap<object, (task: string) => ReadonlyMap<string, Group>>();
+
+/** Maps each student whose feedback a platform could show to others to their group. */
+export function findGroups(data: ClassData, task: string): ReadonlyMap<string, Group> {
+  const groupsIn = groupsByCollection.get(data.collection) ?? memoize((id: string) => computeGroups(data, id));
+  groupsByCollection.set(data.collection, groupsIn);
+  return groupsIn(task);
 }
 
-/** Maps each student whose feedback could reach others to their group. */
-export function findGroups(data: ClassData, task: string): ReadonlyMap<string, Group> {
+function computeGroups(data: ClassData, task: string): Map<string, Group> {
+  const uploads = listUploads(data, task);
   const groups = new Map<string, Group>();
-  let hasMoodleGroups = false;
-  for (const { members, owners, platform, isGroup } of listUploads(data, task)) {
-    const group = { shared: isGroup ? findSharedStanding(data, owners) : undefined };
+  for (const { members, owners, platform, isGroup } of uploads) {
     // Until the class has a list of groups, a group's upload to Canvas seems to be one member's, under a wrong name.
     const mayBeGroup = platform === "Canvas" && owners.length === 0;
-    if (isGroup || mayBeGroup) for (const { student } of members) groups.set(student, group);
-    if (isGroup && platform === "Moodle") hasMoodleGroups = true;
+    if (isGroup || mayBeGroup)
+      for (const member of members) groups.set(member.student, owners.includes(member) ? owners : []);
   }
 
   // In an assignment for groups, Moodle takes a participant's number for that of a group, which can be any other.
-  for (const { id } of hasMoodleGroups ? data.students : []) if (!groups.has(id)) groups.set(id, { shared: undefined });
+  const toMoodle = uploads.filter(({ platform }) => platform === "Moodle");
+  const hasUnmatched = data.collection.strangers.some(({ source }) => findUpload(source)?.platform === "Moodle");
+  const namesNoStudent = hasUnmatched && toMoodle.length === 0;
+  if (toMoodle.some(({ isGroup }) => isGroup) || namesNoStudent || hasGroupColumn(data, task))
+    for (const { id } of data.students) if (!groups.has(id)) groups.set(id, []);
   return groups;
 }
 
-/** Maps each confirmed member of a group to the submissions of all its members. */
-export function findGroupMembers(data: ClassData, task: string): ReadonlyMap<string, readonly CollectedSubmission[]> {
-  const groups = listUploads(data, task).filter(({ isGroup }) => isGroup);
-  return new Map(groups.flatMap(({ owners }) => owners.map(({ student }) => [student, owners] as const)));
+/** Moodle's worksheet has this column only in an assignment for groups. */
+function hasGroupColumn({ worksheets }: ClassData, task: string): boolean {
+  return worksheets.some(({ task: id, table }) => id === task && table.header.some((name) => roleOf(name) === "group"));
 }
 
 function listUploads(data: ClassData, task: string) {
@@ -74,33 +78,4 @@ function createGroupNameTest({ dir }: ClassData): (name: string) => boolean {
   const members = [folder.roster, ...lists].flatMap(knownStudents).filter(({ groups }) => groups?.some(Boolean));
   const people = new People(members);
   return (name) => people.membersOf(name).length > 0;
-}
-
-function findSharedStanding(data: ClassData, members: readonly CollectedSubmission[]): Group["shared"] {
-  const candidates = members.flatMap((member) => {
-    const standing = getStanding(data, member.student, member.task);
-    const { grade, gap, isOld } = standing;
-    const isRefused = grade?.status === "refused";
-    const hasOutcome = !isOld && (isRefused ? !gap || gap === "refused" : grade?.status === "graded" && !gap);
-    if (!grade || !hasOutcome) return [];
-
-    const { hash, source, isEmailed } = countedAttempt(member, grade);
-    const isUpload = !isEmailed || findUpload(source) !== undefined;
-    const isEveryones = members.every((candidate) => listAttempts(candidate).some((attempt) => attempt.hash === hash));
-    if (!isUpload || !isEveryones) return [];
-
-    return { ...standing, grade: withFinalPoints(grade, undefined), gap: isRefused ? ("refused" as const) : undefined };
-  });
-
-  // Whoever is the latest has no extension that the others lack.
-  return candidates.sort((left, right) => right.grade.lateDays - left.grade.lateDays)[0];
-}
-
-/** Whether a member's own page says something that the group's doesn't. */
-export function hasPersonalFeedback({ student, task, grade, gap }: Standing, { shared }: Group, data: ClassData) {
-  const hasExtension = settingsFor(data.settings, student).tasks[task]?.due !== data.settings.tasks[task]?.due;
-  const hasOwnOutcome = grade?.status === "graded" && !gap;
-  const isSameOutcome = grade?.key === shared?.grade.key && grade?.lateDays === shared?.grade.lateDays;
-  if (data.noteFor(student, task)?.comment || grade?.override) return true;
-  return hasOwnOutcome && (hasExtension || !isSameOutcome);
 }

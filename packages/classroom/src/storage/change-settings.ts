@@ -223,6 +223,6 @@ function requireLaterDeadline(folder: ClassFolder, task: string, ownDue: string)
   const due = settings.tasks[task]?.due;
   if (due !== undefined && !isExtension(parseClassTime(ownDue, settings), due))
     throw new Error(
-      `${ownDue} isn't later than the class's deadline, ${due.slice(0, 10)}; write a later date, or --due "" to remove an extension`,
+      `${ownDue} isn't later than the class's deadline, ${due.slice(0, 10)}; write a later date, or an empty one to remove an extension`,
     );
 }

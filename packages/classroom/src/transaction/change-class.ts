@@ -7,12 +7,13 @@ import { finishRecovery, recoverFromMerge } from "../merges/merge-recovery.ts";
 import { planRedo } from "../merges/redo-decisions.ts";
 import { resolveResultConflicts } from "../merges/result-conflicts.ts";
 import { alreadyLocked, completeRecords, type Lock, type Revision } from "../publish/publish.ts";
+import { migrateComments } from "../records/comments.ts";
 import { logDownloads } from "../records/download-log.ts";
 import { listDecisionFiles, readLocalFiles, updateLocalFiles } from "../records/local-files.ts";
 import { gitFileNames, requireMerged, writeGitFiles } from "../storage/git-files.ts";
 import { clearLeftovers } from "../storage/leftovers.ts";
 import { filesLockOf, type Holder, lockFileOf, withLock } from "../storage/lock-class.ts";
-import { watchSettings } from "./changed-settings.ts";
+import { hasEditedSettings, watchSettings } from "./changed-settings.ts";
 import type { Notice } from "./notices.ts";
 import { publishDecisions } from "./publish-decisions.ts";
 import { takeSnapshot } from "./snapshot.ts";
@@ -65,7 +66,7 @@ export function updateFiles(root: string, folder: ClassFolder) {
       for (const redo of planRedo(folder)) redo();
       finishRecovery(root, folder, undefined);
     });
-    return publishDecisions(root, folder, { reusesPages: true }, lock);
+    return publishDecisions(root, folder, { reusesPages: true }, lock, hasEditedSettings(folder));
   });
 }
 
@@ -113,6 +114,7 @@ async function recordAtomically(
     const listSavedEdits = saveEditedSubmissions(folder);
     const revision = await record();
     if (revision?.gradebook) markTimesApplied(folder);
+    if (revision) migrateComments(folder);
     await recordEncodings();
     const edits = listSavedEdits();
     if (dryRun) rollBack();

@@ -3,25 +3,38 @@ import { type ClassFolder, readClassSettings } from "@workbook/intake";
 import { readPublished, updatePublished } from "../records/published.ts";
 import type { Notice } from "./notices.ts";
 
+type Settings = Record<string, string> | undefined;
+
 /** Call this before a command. Afterwards, the returned function saves the new settings and lists each change. */
 export function watchSettings(folder: ClassFolder): () => Notice[] {
-  const read = () => {
-    try {
-      return Object.fromEntries(flatten(readClassSettings(folder.settings, () => {})));
-    } catch {
-      return undefined; // The command reports missing or invalid settings, or is about to correct them.
-    }
-  };
-  const before = readPublished(folder).settings ?? read();
+  const before = readPublished(folder).settings ?? readSettings(folder);
 
   return () => {
-    const after = read();
+    const after = readSettings(folder);
     updatePublished(folder, { settings: after });
-    if (!before || !after) return [];
-
-    const paths = Object.keys({ ...before, ...after }).filter((path) => before[path] !== after[path]);
-    return paths.map((path) => ({ code: "setting", path, from: before[path], to: after[path] }));
+    return listChanges(before, after);
   };
+}
+
+/** Whether the file was edited or pulled since the last command. The browser's extensions are decisions instead. */
+export function hasEditedSettings(folder: ClassFolder): boolean {
+  const changes = listChanges(readPublished(folder).settings, readSettings(folder));
+  return changes.some(({ path }) => path.split(".")[2] !== "extensions");
+}
+
+function readSettings(folder: ClassFolder): Settings {
+  try {
+    return Object.fromEntries(flatten(readClassSettings(folder.settings, () => {})));
+  } catch {
+    return undefined; // The command reports missing or invalid settings, or is about to correct them.
+  }
+}
+
+function listChanges(before: Settings, after: Settings) {
+  if (!before || !after) return [];
+
+  const paths = Object.keys({ ...before, ...after }).filter((path) => before[path] !== after[path]);
+  return paths.map((path) => ({ code: "setting", path, from: before[path], to: after[path] }) as const);
 }
 
 function flatten(value: unknown, path: readonly string[] = []): [path: string, value: string][] {

@@ -1,10 +1,12 @@
 /** Records a decision, with optimistic concurrency control. It collects nothing, grades nothing and renders nothing. */
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { type ClassFolder, classFolder, updateHistory } from "@workbook/intake/internal";
 import { planRedo } from "../merges/redo-decisions.ts";
-import { completeRecords, recordRecoveredGrades, withoutAccepted } from "../publish/publish.ts";
+import { completeRecords, listConcealed, recordRecoveredGrades, withoutAccepted } from "../publish/publish.ts";
 import { removeArchives, removeExports } from "../publish/uploads.ts";
+import { migrateComments } from "../records/comments.ts";
 import { readDecisions } from "../records/decisions.ts";
 import {
   identifyGrade,
@@ -14,12 +16,14 @@ import {
   updateLocalFiles,
 } from "../records/local-files.ts";
 import { updateNotes } from "../records/notes.ts";
-import type { Decision, DecisionOf } from "../review/decision.ts";
+import type { Decision } from "../review/decision.ts";
+import { listPointsChanges } from "../standings/comments.ts";
 import { type ClassData, exportedPoints, getStanding, readClass } from "../standings/graded-class.ts";
 import { requireMerged, writeGitFiles } from "../storage/git-files.ts";
 import { lockFileOf, withLock } from "../storage/lock-class.ts";
 import { type Notice, Refusal } from "./notices.ts";
-import { type Proposal, propose } from "./proposals.ts";
+import type { Proposal } from "./proposal.ts";
+import { propose } from "./proposals.ts";
 import { takeSnapshot } from "./snapshot.ts";
 
 /**
@@ -46,13 +50,22 @@ export function decide(
 
     const rollBack = takeSnapshot([...listDecisionFiles(folder), folder.reviewed]);
     try {
-      return recordDecision(folder, decision, data, (proposal) => removeOutdated(folder, decision, proposal));
+      const notices = recordDecision(folder, decision, data, (proposal) => removeOutdated(folder, decision, proposal));
+      migrateComments(folder);
+      return decision.kind === "due" ? [...notices, ...listNewConcealments(data, readClass(dir))] : notices;
     } catch (error) {
       rollBack();
       throw error;
     }
   };
   return withLock(lockFileOf(dir), record, { signal, onWait: (holder) => onWait?.({ code: "waiting", ...holder }) });
+}
+
+/** One student's extension can conceal the hidden requirements from everybody. */
+function listNewConcealments(before: ClassData, after: ClassData): Notice[] {
+  const known = listConcealed(before);
+  const fresh = listConcealed(after).filter((entry) => !known.some((old) => isDeepStrictEqual(old, entry)));
+  return fresh.map((entry) => ({ code: "concealed", ...entry }));
 }
 
 /** An earlier version's class can keep facts in files that a decision changes or removes. */
@@ -84,35 +97,39 @@ export function recordDecision(
 
   const remarks = prepare(proposal);
   proposal.write();
-  const change = data && isAboutPoints(decision) ? noteOwnChange(folder, decision, data) : [];
-  return [...proposal.notices, ...change, ...remarks];
-}
-
-type PointsDecision = DecisionOf<"points" | "due" | "handed-in">;
-
-function isAboutPoints(decision: Decision): decision is PointsDecision {
-  return ["points", "due", "handed-in"].includes(decision.kind);
+  const changes = data ? noteOwnChanges(folder, decision, proposal, data) : [];
+  return [...proposal.notices, ...changes, ...remarks];
 }
 
 /** Remembers the points that the instructor has chosen, so that they aren't listed as a change later. */
-function noteOwnChange(folder: ClassFolder, { kind, student, task }: PointsDecision, before: ClassData): Notice[] {
-  const pointsIn = (data: ClassData) => exportedPoints(getStanding(data, student, task)) ?? null;
-  const from = pointsIn(before);
-  const to = pointsIn(readClass(folder.dir));
+function noteOwnChanges(folder: ClassFolder, decision: Decision, proposal: Proposal, before: ClassData): Notice[] {
+  const { students, regrades: task } = proposal;
+  if (task === undefined) return [];
 
-  const note = before.noteFor(student, task);
-  const renewed = from !== to && withoutAccepted(note);
-  if (note) updateNotes(folder, [{ student, task, change: undefined, changeReason: undefined, ...renewed }]);
+  const after = readClass(folder.dir);
+  const decisions = readDecisions(folder);
+  const isNewTime = decision.kind === "due" || decision.kind === "handed-in";
+  return students.flatMap((student) => {
+    const pointsIn = (data: ClassData) => exportedPoints(getStanding(data, student, task)) ?? null;
+    const from = pointsIn(before);
+    const to = pointsIn(after);
 
-  const { at = "" } =
-    readDecisions(folder).findLast((decision) => decision.student === student && decision.task === task) ?? {};
-  const entry = { grade: identifyGrade(student, task), at, points: to, isNewTime: kind !== "points" };
-  updateLocalFiles(folder, { decided: [...readLocalFiles(folder).decided, entry] });
-  return from === to ? [] : [{ code: "grade-changed", from, to }];
+    const note = before.noteFor(student, task);
+    const renewed = from !== to && withoutAccepted(note);
+    if (note) updateNotes(folder, [{ student, task, change: undefined, changeReason: undefined, ...renewed }]);
+
+    const logged = "text" in decision ? listPointsChanges(after, student, task) : decisions;
+    const { at = "" } = logged.findLast((entry) => entry.student === student && entry.task === task) ?? {};
+    const entry = { grade: identifyGrade(student, task), at, points: to, isNewTime };
+    updateLocalFiles(folder, { decided: [...readLocalFiles(folder).decided, entry] });
+
+    const isShown = "student" in decision && decision.student === student;
+    return isShown && from !== to ? ({ code: "grade-changed", from, to } as const) : [];
+  });
 }
 
 /** This comes before the decision is written, so that no interruption leaves a stale file beside it. */
-function removeOutdated(folder: ClassFolder, decision: Decision, { students }: Proposal): Notice[] {
+function removeOutdated(folder: ClassFolder, decision: Decision, { students, regrades }: Proposal): Notice[] {
   if (students.length === 0) return [];
   if (readLocalFiles(folder).written) updateLocalFiles(folder, { written: undefined });
 
@@ -121,6 +138,6 @@ function removeOutdated(folder: ClassFolder, decision: Decision, { students }: P
   for (const page of pages) rmSync(join(folder.report, "students", page), { recursive: true, force: true });
 
   removeArchives(folder);
-  const edits = isAboutPoints(decision) ? removeExports(folder) : [];
+  const edits = regrades === undefined ? [] : removeExports(folder);
   return edits.map((edit) => ({ code: "edited-table", ...edit }));
 }

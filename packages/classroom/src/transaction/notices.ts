@@ -12,16 +12,32 @@ type Whose = { name: string; task: string };
 type TextKind = "comment" | "reason";
 
 const whose = ({ name, task }: Whose) => `${name}, task ${abbreviateTask(task)}`;
-const saved = (isRemoved: boolean) => (isRemoved ? "removed" : "saved");
+const toMinute = (time: string) => `${time.slice(0, 10)} ${time.slice(11, 16)}`;
 const displayPath = (path: string) => quotePath(relative(process.cwd(), path));
 
 /** Shortens a deadline to its minute and its offset. */
 const formatSetting = (value = "none") => value.replace(/^([\d-]{10})T(\d\d:\d\d)[\d:.]*Z?/, "$1 $2 UTC");
 
+/** The browser puts "Saved" before the first notice, and has controls where the command line has options. */
+type Surface = "browser" | "command";
+
+function describeSaving(isRemoved: boolean, readers: string, surface: Surface): string {
+  if (surface === "browser") return `${isRemoved ? "the removal of " : ""}the comment for ${readers}`;
+  return `comment ${isRemoved ? "removed" : "saved"} for ${readers}`;
+}
+
+const unusedPoints = {
+  manual: "the manual grade replaces everything, so the points of comments don't count",
+  empty: "the grade is empty, and the comment's points count only once it isn't",
+  attempt: "the comment's points don't count, because another attempt does",
+};
+
 const notices = {
-  comment: (change: Whose & { isRemoved: boolean }) => `comment ${saved(change.isRemoved)} for ${whose(change)}`,
-  "shared-comment": ({ count, isRemoved }: { count: number; isRemoved: boolean }) =>
-    `comment ${saved(isRemoved)} for ${plural(count, "student")}`,
+  comment: (change: Whose & { isRemoved: boolean }, surface: Surface) =>
+    describeSaving(change.isRemoved, whose(change), surface),
+  "shared-comment": ({ count, isRemoved }: { count: number; isRemoved: boolean }, surface: Surface) =>
+    describeSaving(isRemoved, plural(count, "student"), surface),
+  "points-unused": ({ cause }: { cause: keyof typeof unusedPoints }) => unusedPoints[cause],
   points: (change: Whose & { points: string }) => `manual grade for ${whose(change)}: ${change.points || "none"}`,
   due: (change: Whose & { due: string }) => `extension for ${whose(change)}: ${change.due || "none"}`,
   "handed-in": (change: Whose & { time: string }) =>
@@ -35,6 +51,24 @@ const notices = {
   "points-warning": ({ warning }: { warning: string }) => warning,
   replaced: ({ what, old, isRemoved }: { what: TextKind; old: string; isRemoved: boolean }) =>
     `${isRemoved ? "removed" : "replaced"} the earlier ${what}: "${old}"`,
+
+  /** `until` is in the class's zone, and `null` for a task without a deadline. */
+  concealed({ task, until }: { task: string; until: string | null }, surface: Surface) {
+    const deadline = surface === "browser" ? "a deadline" : "--due";
+    const advice =
+      until === null
+        ? `because it has no deadline. To name them, set ${deadline}, or "showHiddenRequirements": true in class.json.`
+        : `while anybody can hand it in on time. After ${toMinute(until)}, download the submissions again, grade them, and upload the feedback again.`;
+    return `The students' pages conceal the hidden requirements of ${task} ${advice}`;
+  },
+  "other-due-date"(dates: Record<"task" | "deadline" | "ordinary", string>, surface: Surface) {
+    const { task, deadline, ordinary } = dates;
+    const option = `pass --task ${task} --due ${toMinute(ordinary).replace(" ", "T")}, or correct`;
+    return (
+      `In Moodle, ${task} seems to be due on ${toMinute(ordinary)}, but the class's deadline counts: ${toMinute(deadline)}. ` +
+      `If Moodle is right, ${surface === "browser" ? "correct the deadline or" : option} the time zone in class.json.`
+    );
+  },
 
   waiting: (holder: Holder) => describeHolder(holder),
   setting: ({ path, from, to }: { path: string; from: string | undefined; to: string | undefined }) =>
@@ -62,6 +96,10 @@ const problems = {
   placeholder: ({ what, text }: { what: TextKind; text: string }) =>
     `the ${what} "${text}" is a placeholder, so nothing was changed; write what the student should read`,
   "no-reason": () => "a manual grade needs a reason, which the student can read",
+  "no-text": () => "points need a comment that explains them to the student",
+  "no-comment": (missing: Whose & { text: string }) => `${whose(missing)} has no such comment: "${missing.text}"`,
+  "scale-changed": ({ seen, worth }: { seen: number; worth: number }) =>
+    `the task is now worth ${worth} instead of ${seen}, so nothing was saved; check the points, and save again`,
   "no-lines": () => "the student's code doesn't have these lines any more; reload the page, and choose them again",
   "no-submission": ({ name, task }: Whose) => `${name} has no submission for ${task}; pass its download first`,
   "no-grade": ({ student, task }: { student: string; task: string }) =>
@@ -69,15 +107,17 @@ const problems = {
   invalid: ({ text, advice }: { text: string; advice: string }) => `"${text}" is invalid: ${advice}`,
 };
 
-type Coded<Texts extends Record<string, (data: never) => string>> = {
-  [Code in keyof Texts]: { readonly code: Code } & (Parameters<Texts[Code]> extends [infer Data] ? Data : unknown);
+type Coded<Texts extends Record<string, (data: never, surface: Surface) => string>> = {
+  [Code in keyof Texts]: { readonly code: Code } & (Parameters<Texts[Code]> extends [infer Data, ...unknown[]]
+    ? Data
+    : unknown);
 }[keyof Texts];
 
 export type Notice = Coded<typeof notices>;
 export type Problem = Coded<typeof problems>;
 
-export function describeNotice(notice: Notice): string {
-  return (notices[notice.code] as (data: Notice) => string)(notice);
+export function describeNotice(notice: Notice, surface: Surface = "command"): string {
+  return (notices[notice.code] as (data: Notice, surface: Surface) => string)(notice, surface);
 }
 
 /** A decision that was not recorded. */

@@ -9,14 +9,23 @@ import { readLocalFiles } from "../records/local-files.ts";
 import { ClassToGrade, gradeAll } from "../standings/grade-class.ts";
 import { watchPublishedWork } from "../standings/recollected-work.ts";
 
-/** Returns nothing if a decision came in meanwhile. The caller has `files.lock`. */
-export async function publishDecisions(root: string, folder: ClassFolder, revision: Revision, lock: Lock) {
+/**
+ * Returns nothing if a decision came in meanwhile. The caller has `files.lock`.
+ * @param hasNewSettings true if the gradebook is older than the settings
+ */
+export async function publishDecisions(
+  root: string,
+  folder: ClassFolder,
+  revision: Revision,
+  lock: Lock,
+  hasNewSettings = false,
+) {
   const { decisions, hasNewTimes } = await lock(() => ({
     decisions: hashFile(folder.decisions),
     hasNewTimes: readLocalFiles(folder).decided.some(({ isNewTime }) => isNewTime),
   }));
 
-  const gradebook = (hasNewTimes && (await applyTimes(root, folder, lock))) || revision.gradebook;
+  const gradebook = ((hasNewTimes || hasNewSettings) && (await applyTimes(root, folder, lock))) || revision.gradebook;
   return publishClass(root, folder, { ...revision, gradebook }, { lock, decisions });
 }
 

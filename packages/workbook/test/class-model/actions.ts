@@ -25,7 +25,7 @@ export interface Outcome {
   /** The only student whose grade may change. */
   readonly concerns?: Student | undefined;
   /** Why a student's grade would change. */
-  readonly causeFor: (student: Student) => "submission" | "override" | "settings" | "regrade";
+  readonly causeFor: (student: Student) => "submission" | "override" | "settings" | "regrade" | "comments";
 }
 
 /** Each kind of action reads the fields that it needs. */
@@ -56,7 +56,7 @@ export async function click({ dir }: Pick<Course, "dir">, decision: Decision): P
   const notices = await save(dir, decision);
   const prepared = prepareResults();
   await updateFiles(root, classFolder(dir)).finally(() => prepared.mockRestore());
-  return notices.map(describeNotice).join("\n");
+  return notices.map((notice) => describeNotice(notice)).join("\n");
 }
 
 /** Comments on the first line of the student's latest work, if there is any. */
@@ -68,6 +68,18 @@ export async function commentOnLine(student: Student, course: Course, text: stri
   student.lineComments.push(text);
   const place = { hash, file: "customer.ts", from: 1, to: 1 };
   return click(course, { kind: "line-comment", student: id, task: first, id: text, text, place });
+}
+
+/** Adds a comment with points. If the student has one with this text, it removes that instead. */
+export function adjust(student: Student, course: Course, text: string, action: Omit<Action, "kind">): Promise<string> {
+  const amount = [-9, -2, 1.5, 3][action.days - 1]!;
+  const isRemoved = student.adjustments.delete(text);
+  if (!isRemoved) student.adjustments.set(text, amount);
+
+  const points = isRemoved ? "" : `${amount < 0 ? "" : "+"}${amount}`;
+  return action.isInBrowser
+    ? click(course, { kind: "comment", student: course.idOf(student), task: first, text, points })
+    : type("class", course, "--student", course.idOf(student), "--adjust", points, "--reason", text);
 }
 
 export const pick = (students: readonly Student[], { who }: Pick<Action, "who">) => students[who % students.length];
@@ -93,7 +105,11 @@ async function uploadAndDownload(model: Model, course: Course): Promise<Outcome>
   return download(model, course);
 }
 
-async function decide(student: Student, cause: "override" | "settings", output: Promise<string>): Promise<Outcome> {
+async function decide(
+  student: Student,
+  cause: "override" | "settings" | "comments",
+  output: Promise<string>,
+): Promise<Outcome> {
   return { output: await output, concerns: student, causeFor: () => cause };
 }
 
@@ -303,6 +319,11 @@ const actions = {
     );
   },
 
+  adjustment(action, model, course) {
+    const student = pick(model.enrolled, action)!;
+    return decide(student, "comments", adjust(student, course, "The oral check", action));
+  },
+
   lineComment(action, model, course) {
     const student = pick(model.enrolled, action)!;
     return decide(student, "settings", commentOnLine(student, course, `Why this, on day ${model.today}?`));
@@ -330,7 +351,14 @@ const actions = {
 } satisfies Record<string, Perform>;
 
 /** Each term has every kind of action. Those that can be undone or repeated come twice. */
-const kinds = [...Object.keys(actions), "submit", "manualGrade", "extension", "deadline"] as Action["kind"][];
+const kinds = [
+  ...Object.keys(actions),
+  "submit",
+  "manualGrade",
+  "extension",
+  "deadline",
+  "adjustment",
+] as Action["kind"][];
 const termLength = { minLength: kinds.length, maxLength: kinds.length };
 
 export const anyDetails = fc.record({

@@ -1,9 +1,10 @@
 /** What must hold for a class after every command. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { listLineComments, lookAt, readClass } from "@workbook/classroom/internal";
+import { lookAt, readClass } from "@workbook/classroom/internal";
 import { unzipSync } from "fflate";
 import { expect } from "vitest";
+import { getStanding } from "../../../classroom/src/standings/graded-class.ts";
 import { contentsOf } from "../../../intake/src/files.ts";
 import { first, names } from "../class-course.ts";
 import type { Outcome } from "./actions.ts";
@@ -23,7 +24,7 @@ export function observe(model: Model, course: Course) {
   const grades: Grades = new Map(
     model.enrolled.map((student) => {
       const id = course.idOf(student);
-      const isEmpty = findRow(table, new RegExp(`^${id},`)).at(-2) === "";
+      const isEmpty = findRow(table, new RegExp(`^${id},`))[findRow(table, /student,/).indexOf("counts")] === "";
       return [student, isEmpty ? undefined : stored.find((grade) => grade.student === id)?.final];
     }),
   );
@@ -49,9 +50,9 @@ export function expectUploadsToAgree({ model, course, read, grades }: View): voi
     const number = (platform === "moodle" ? 701 : 501) + student.index;
     const imported = importGrade(model, student, upload);
     const ownTable = findRow(read("exports/moodle.csv"), new RegExp(`,${course.idOf(student)},`));
-    const cell = `${grade ?? ""}`;
-    // Moodle's worksheet can't clear a grade.
-    const uploaded = cell || (platform === "moodle" ? (student.platformGrade ?? "") : "");
+    // Moodle takes no extra credit, and its worksheet can't clear a grade.
+    const cell = `${grade === undefined ? "" : Math.min(grade, 20)}`;
+    const uploaded = platform === "moodle" ? cell || (student.platformGrade ?? "") : `${grade ?? ""}`;
     expect([imported, ownTable.at(-1)], `the tables of ${names[student.index]}`).toEqual([uploaded, cell]);
 
     const [, page] = pages.find(([name]) => name.includes(`_${number}_`)) ?? [];
@@ -102,7 +103,9 @@ export function expectEntriesToCount({ model, course, read, grades, reasonsFor }
 export function expectLineComments({ model, course }: View): void {
   const data = readClass(course.dir);
   for (const student of model.enrolled) {
-    const texts = listLineComments(data, course.idOf(student), first).map(({ text }) => text);
+    const texts = getStanding(data, course.idOf(student), first).comments.flatMap(({ text, lines }) =>
+      lines ? text : [],
+    );
     expect(texts.sort(), `the comments of ${names[student.index]}`).toEqual(student.lineComments.toSorted());
   }
 }

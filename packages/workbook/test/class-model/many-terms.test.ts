@@ -6,6 +6,7 @@
  */
 import { test } from "vitest";
 import { stubCourse } from "../class-course.ts";
+import { checkAudiences, setups } from "./audience.ts";
 import { forms } from "./importers.ts";
 import { checkMerges } from "./merges.ts";
 import { checkTerms, platforms } from "./terms.ts";
@@ -33,3 +34,7 @@ test.for(merges)(
     await checkMerges(platform, { seed, numRuns: 3 });
   },
 );
+
+test.for(setups)("no file shows a student what is another's: %j", async (setup) => {
+  await checkAudiences(setup, { seed: 10 + setups.indexOf(setup), numRuns: 3 });
+});

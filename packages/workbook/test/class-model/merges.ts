@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { expect, onTestFinished, vi } from "vitest";
 import { contentsOf } from "../../../intake/src/files.ts";
 import { day, first } from "../class-course.ts";
-import { type Action, anyDetails, click, commentOnLine, dateOf, nameOf, pick, type } from "./actions.ts";
+import { type Action, adjust, anyDetails, click, commentOnLine, dateOf, nameOf, pick, type } from "./actions.ts";
 import { commit, copyTo, pull, share } from "./clones.ts";
 import * as invariants from "./invariants.ts";
 import { Model, type Platform, type Student } from "./model.ts";
@@ -61,6 +61,8 @@ const decisions = {
 
   lineComment: (_, student, term) => commentOnLine(student, term.course, inventText(student, term)),
 
+  adjustment: (action, student, term) => adjust(student, term.course, inventText(student, term), action),
+
   comment(_, student, term) {
     student.comment = inventText(student, term);
     return decide(student, term, "--comment", student.comment);
@@ -102,7 +104,13 @@ const decisions = {
   },
 } satisfies Record<string, Decide>;
 
-const kinds = [...Object.keys(decisions), "extension", "extension", "lineComment"] as (keyof typeof decisions)[];
+const kinds = [
+  ...Object.keys(decisions),
+  "extension",
+  "extension",
+  "lineComment",
+  "adjustment",
+] as (keyof typeof decisions)[];
 const termLength = { minLength: kinds.length, maxLength: kinds.length };
 
 const anyMerge = fc.record({
@@ -184,6 +192,7 @@ async function enrollAgain(student: Student, term: Term): Promise<void> {
   const cleared = { extension: undefined, manualGrade: undefined, comment: undefined, platformGrade: undefined };
   Object.assign(student, { ...cleared, lineComments: [], isEnrolled: true, isForgotten: false });
   student.downloaded.clear();
+  student.adjustments.clear();
 
   term.course.submit(student, 100);
   vi.setSystemTime(day(term.model.today).getTime() + 60 * 60_000);

@@ -30,6 +30,8 @@ export interface Student {
   manualGrade?: number | undefined;
   comment?: string;
   lineComments: string[];
+  /** The points of the comments on the submission, out of 20, by their text. */
+  readonly adjustments: Map<string, number>;
   isRenamed?: boolean;
   /** The grade that the instructor has uploaded. */
   platformGrade?: string;
@@ -45,6 +47,7 @@ export class Model {
     isForgotten: false,
     uploads: [],
     lineComments: [],
+    adjustments: new Map(),
     downloaded: new Set(),
   }));
   today = 7;
@@ -81,9 +84,10 @@ export class Model {
 
     const upload = this.countedUpload(student);
     const isCollectedSinceDue = this.platform === "git" || this.lastDownload > this.dueFor(student);
-    if (!upload) return isCollectedSinceDue ? 0 : undefined;
+    const adjustment = [...student.adjustments.values()].reduce((sum, points) => sum + points, 0);
+    if (!upload) return isCollectedSinceDue ? Math.max(0, adjustment) : undefined;
 
     const lateDays = Math.min(10, Math.max(0, (upload.handedIn ?? upload.day) - this.dueFor(student)));
-    return (Math.min(upload.points, this.maxPoints) * (10 - lateDays)) / 50;
+    return Math.max(0, (Math.min(upload.points, this.maxPoints) * (10 - lateDays) + 50 * adjustment) / 50);
   }
 }

@@ -17,6 +17,8 @@ import { type Form, importTable, type Position, type Write } from "./importers.t
 /** What the instructor has decided about a grade, and knows of its cell. */
 interface Grade extends Position {
   manualPoints?: number | undefined;
+  /** The points of its one comment. */
+  adjustment?: number | undefined;
   hasExtension?: boolean;
   /** The cell in the last download. */
   downloaded: Cell;
@@ -44,7 +46,8 @@ interface Term {
 function gradeOf(grade: Grade): string {
   const isMissing = grade.column === first && !grade.hasExtension;
   const earned = hasSubmitted(grade) ? 20 : isMissing ? 0 : "";
-  return `${grade.manualPoints ?? earned}`;
+  const adjusted = earned === "" ? "" : Math.max(0, earned + (grade.adjustment ?? 0));
+  return `${grade.manualPoints ?? adjusted}`;
 }
 
 /** A colleague's values differ from ours, because nobody can tell who wrote an equal one. */
@@ -189,6 +192,17 @@ const commands = {
     await decide(term, grade, "--points", "");
   },
 
+  /** Sets the points of a comment in the first task, or removes it. */
+  adjust(term, where, what) {
+    const grade = pick(
+      term.grades.filter(({ column }) => column === first),
+      where,
+    );
+    grade.adjustment = grade.adjustment !== undefined && what % 2 === 0 ? undefined : pick([-2, -5, 2], what);
+    const points = grade.adjustment === undefined ? "" : `${grade.adjustment < 0 ? "" : "+"}${grade.adjustment}`;
+    return decide(term, grade, "--adjust", points, "--reason", "The oral check");
+  },
+
   /** An extension withdraws the 0 for missing work. */
   toggleExtension(term) {
     const grade = findCell(term.grades, { student: 2, column: first })!;
@@ -203,6 +217,7 @@ const counts = {
   colleagueEditsCell: 7,
   giveGrade: 5,
   withdrawGrade: 3,
+  adjust: 5,
   toggleExtension: 2,
 };
 const kinds = Object.entries(counts).flatMap(([kind, count]) => Array(count).fill(kind) as (keyof typeof commands)[]);

@@ -1,7 +1,7 @@
 /** The script of a served page. It opens the forms, sends decisions, and then shows what they have changed. */
 import "./page-with-runs.ts";
 import type { Decision } from "../../review/decision.ts";
-import { call, showFailure, showStatus } from "./review/connection.ts";
+import { call, restoreStatus, showFailure, showStatus } from "./review/connection.ts";
 import { loadDrafts } from "./review/drafts.ts";
 import { openForm, showDrafts } from "./review/editor.ts";
 import { showNextFile, startChoosingLines, watchLines } from "./review/lines.ts";
@@ -22,6 +22,7 @@ addEventListener("click", ({ target }) => {
   if (decision) void sendDecision(button, JSON.parse(decision));
   if (action) actions[action]?.(button);
 });
+restoreStatus();
 watchLines(openForm);
 void loadDrafts().then(showDrafts);
 
@@ -30,13 +31,14 @@ async function sendDecision(button: HTMLButtonElement, decision: Decision): Prom
   const next = isFinished && button.parentElement?.querySelector("a");
   button.disabled = true;
   try {
-    await save(decision);
+    const notices = await save(decision);
     if (next) return next.click();
+    await refresh(() => showStatus("Saved", notices));
   } catch (error) {
     showFailure("Not saved.", error);
+    await refresh();
   }
   button.disabled = false;
-  await refresh();
 }
 
 async function writeFiles(button: HTMLButtonElement): Promise<void> {

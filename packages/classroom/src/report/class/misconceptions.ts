@@ -1,6 +1,6 @@
 /**
  * Renders a task's misconceptions. A misconception is one cause of failure, such as a broken rule of the lesson, with
- * the students who have it. It gets a tab for each cluster of similar failing runs (see `../clusters.ts`).
+ * the students who have it. It gets a tab for each cluster of similar failing runs (see `failures/clusters.ts`).
  */
 import { isDeepStrictEqual } from "node:util";
 import { firstOf, plural } from "@workbook/harness/internal";
@@ -55,7 +55,7 @@ function renderCluster(cluster: Cluster, listed: readonly string[], report: Repo
 
   return html`<section id="${name}"><div><p class="verdict">${message}</p><p class="remarks muted"></p>
 <ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>
-<p class="names muted">cluster <code>${name}</code>: ${names}</p>
+<p class="names muted">failure group <code>${name}</code>: ${names}</p>
 <div data-live>${comment && html`<div class="note">${renderComment(comment)}</div>`}</div>${renderCommentCommand([cluster], report)}</div>
 ${report.isServed ? renderScriptedRun(run, message) : renderRun(run, message)}</section>`;
 }

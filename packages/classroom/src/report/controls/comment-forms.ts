@@ -1,54 +1,62 @@
 /** The forms for the three kinds of comment. Each says who will read it. */
 import { plural } from "@workbook/harness/internal";
 import { unique } from "@workbook/intake/internal";
+import { isInArchive } from "../../exports/delivery.ts";
 import type { Cluster } from "../../failures/clusters.ts";
-import { readReviewState, versionOfClusters } from "../../review/state.ts";
-import type { ClassData, Standing } from "../../standings/graded-class.ts";
-import { type LineComment, listRecipients } from "../../standings/line-comments.ts";
-import { commentField, type Form } from "./form.ts";
+import { formatCommentPoints } from "../../grade/typed-points.ts";
+import type { Lines } from "../../records/comment-log.ts";
+import { versionOfClusters } from "../../review/state.ts";
+import { type Audience, findAudience } from "../../standings/audience.ts";
+import { type Comment, versionOfComment } from "../../standings/comments.ts";
+import { type ClassData, type Standing, worthOf } from "../../standings/graded-class.ts";
+import { commentField, type Field, type Form } from "./form.ts";
 
 type GradeKey = Pick<Standing, "student" | "task">;
 
-const fields = [commentField];
 const deletion = "Delete the comment";
 
-export function createCommentForm(data: ClassData, { student, task }: GradeKey): Form {
-  const { text, version } = readReviewState(data, student, task).comment;
+/** The parts of a form that a comment on a submission and one on lines have in common. */
+function createBase(data: ClassData, { student, task }: GradeKey, audience: Audience, comment?: Comment) {
+  const worth = worthOf(data, task);
+  const { id = "", text = "", points: share = 0 } = comment ?? {};
+  const seen = versionOfComment({ text, points: share });
+  const points = formatCommentPoints(share, worth);
+  const pointsField: Field = { name: "points", label: "Points, if any", example: "-2 or +1.5" };
+
   return {
-    subject: `comment ${task}`,
-    title: "Comment on the submission",
-    explanation: `Only ${listNames(data, [student])} gets this.`,
+    explanation: describeReaders(data, student, task, audience),
     task,
-    decision: { kind: "comment", student, task, text, seen: version },
-    fields,
-    undo: text ? deletion : undefined,
+    decision: { student, task, id, text, points, worth, seen },
+    fields: [commentField, pointsField],
+    undo: comment && deletion,
   };
+}
+
+/** The script adds a new id. */
+export function createCommentForm(data: ClassData, key: GradeKey): Form {
+  const base = createBase(data, key, findAudience(data, key.student, key.task));
+  const decision = { kind: "comment", ...base.decision } as const;
+  return { ...base, subject: `comment ${key.task}`, title: "Comment on the submission", decision };
 }
 
 /** The script adds the lines and a new id. */
-export function createLinesForm(data: ClassData, { student, task }: GradeKey, hash: string, file: string): Form {
-  const place = { hash, file, from: 0, to: 0 };
-  return {
-    subject: `lines ${task} ${hash} ${file}`,
-    title: file,
-    explanation: describeReaders(data, listRecipients(data, student, task, hash)),
-    task,
-    decision: { kind: "line-comment", student, task, id: "", text: "", seen: "", place },
-    fields,
-  };
+export function createLinesForm(data: ClassData, key: GradeKey, hash: string, file: string): Form {
+  const base = createBase(data, key, findAudience(data, key.student, key.task, hash));
+  const decision = { kind: "line-comment", ...base.decision, place: { hash, file, from: 0, to: 0 } } as const;
+  return { ...base, subject: `lines ${key.task} ${hash} ${file}`, title: file, decision };
 }
 
-export function createEditForm(data: ClassData, { student, task }: GradeKey, comment: LineComment): Form {
-  const { id, text, version, hash, file, from, to, students } = comment;
-  return {
-    subject: `line-comment ${id}`,
-    title: formatPlace(comment),
-    explanation: describeReaders(data, students),
-    task,
-    decision: { kind: "line-comment", student, task, id, text, seen: version, place: { hash, file, from, to } },
-    fields,
-    undo: deletion,
-  };
+export function createEditForm(data: ClassData, key: GradeKey, comment: Comment): Form {
+  const { id, lines, audience } = comment;
+  const base = createBase(data, key, audience, comment);
+  if (!lines) {
+    const decision = { kind: "comment", ...base.decision } as const;
+    return { ...base, subject: `edit ${id}`, title: "Edit the comment on the submission", decision };
+  }
+
+  const { quote: _, ...place } = lines;
+  const decision = { kind: "line-comment", ...base.decision, place } as const;
+  return { ...base, subject: `line-comment ${id}`, title: formatPlace(lines), decision };
 }
 
 /** If the clusters have different comments, the form starts with all of them, so that none is replaced unseen. */
@@ -62,7 +70,7 @@ export function createFailureForm(data: ClassData, task: string, clusters: reado
     explanation: `Goes to ${plural(students.length, "student")}: ${listNames(data, students)}.`,
     task,
     decision: { kind: "cluster-comment", clusters: names, text, seen: versionOfClusters([...clusters]) },
-    fields,
+    fields: [commentField],
     undo: text ? deletion : undefined,
   };
 }
@@ -71,13 +79,18 @@ export function listStudents(clusters: readonly Cluster[]): string[] {
   return unique(clusters.flatMap(({ students }) => students));
 }
 
-export function formatPlace({ file, from, to }: LineComment): string {
+export function formatPlace({ file, from, to }: Lines): string {
   return from === to ? `${file}:${from}` : `${file}:${from}–${to}`;
 }
 
-function describeReaders(data: ClassData, ids: readonly string[]): string {
-  const names = listNames(data, ids);
-  return ids.length > 1 ? `This is a group's code, so every member gets this: ${names}.` : `Only ${names} gets this.`;
+function describeReaders(data: ClassData, student: string, task: string, audience: Audience): string {
+  const names = listNames(data, audience.students);
+  const readers =
+    audience.students.length > 1
+      ? `This is a group's code, so every member gets this: ${names}.`
+      : `Only ${names} gets this.`;
+  const isDelivered = isInArchive(data, student, task, audience);
+  return isDelivered ? readers : `${readers} No archive of feedback can take it, so send the page yourself.`;
 }
 
 function listNames({ students }: ClassData, ids: readonly string[]): string {

@@ -1,10 +1,10 @@
 /** Renders the decisions that an instructor can make about one grade: the bar below the panes, and the list's entries. */
-import { findUpload, zoneOf } from "@workbook/intake/internal";
-import { DateTime } from "luxon";
+import { findUpload } from "@workbook/intake/internal";
 import type { Look } from "../../attention/needs-attention.ts";
+import { formatTime } from "../../reasons/times.ts";
 import { listUnreviewed, readReviewState } from "../../review/state.ts";
 import type { ClassData, Standing } from "../../standings/graded-class.ts";
-import { listRecipients } from "../../standings/line-comments.ts";
+import { findPlatformView } from "../../standings/platform-view.ts";
 import { findPlatformSource } from "../../tables/worksheet.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 import { createCommentForm } from "./comment-forms.ts";
@@ -30,9 +30,17 @@ export function createGradeForm(data: ClassData, { student, task, grade }: Stand
   return {
     subject: `points ${task}`,
     title: "Set the grade",
-    explanation: "No late penalty applies to it. The student reads your reason.",
+    explanation: "It replaces everything: the late penalty, and the points of comments. The student reads your reason.",
     task,
-    decision: { kind: "points", student, task, ...current, ...(points && { points }), seen: version },
+    decision: {
+      kind: "points",
+      student,
+      task,
+      ...current,
+      ...(points && { points }),
+      worth: grade?.worth,
+      seen: version,
+    },
     fields: [
       { name: "points", label: "Points", example: `${grade?.final}/${grade?.worth}` },
       { name: "reason", label: "Reason" },
@@ -43,13 +51,13 @@ export function createGradeForm(data: ClassData, { student, task, grade }: Stand
 
 function createExtensionForm(data: ClassData, { student, task }: Standing): Form {
   const { due, version } = readReviewState(data, student, task).due;
-  const example = formatTime(data.settings.tasks[task]?.due ?? new Date().toISOString(), data);
+  const example = formatTime(data.settings.tasks[task]?.due ?? new Date().toISOString(), data.settings);
   return {
     subject: `due ${task}`,
     title: "Give an extension",
     explanation: "In the class's time zone. A date alone means the end of that day.",
     task,
-    decision: { kind: "due", student, task, due: formatTime(due, data), seen: version },
+    decision: { kind: "due", student, task, due: formatTime(due, data.settings), seen: version },
     fields: [{ name: "due", label: "Due", example }],
     undo: due ? "Remove the extension" : undefined,
   };
@@ -57,20 +65,16 @@ function createExtensionForm(data: ClassData, { student, task }: Standing): Form
 
 function createTimeForm(data: ClassData, { student, task, submission }: Standing): Form {
   const { time, version } = readReviewState(data, student, task).handedIn;
-  const example = formatTime(submission?.handedIn ?? new Date().toISOString(), data);
+  const example = formatTime(submission?.handedIn ?? new Date().toISOString(), data.settings);
   return {
     subject: `handed-in ${task}`,
     title: "Set the submission time",
     explanation: "In the class's time zone. It applies to the latest attempt, and replaces the platform's time.",
     task,
-    decision: { kind: "handed-in", student, task, time: formatTime(time, data), seen: version },
+    decision: { kind: "handed-in", student, task, time: formatTime(time, data.settings), seen: version },
     fields: [{ name: "time", label: "Submitted", example }],
     undo: time ? "Use the platform's time" : undefined,
   };
-}
-
-function formatTime(iso: string, { settings }: ClassData): string {
-  return iso && DateTime.fromISO(iso, { zone: zoneOf(settings), locale: "en" }).toFormat("yyyy-LL-dd HH:mm");
 }
 
 /** Canvas and Moodle get a page for each task, which a group shares. Anybody else gets the page with all tasks. */
@@ -79,7 +83,7 @@ function renderPreviewLinks({ student, task, submission }: Standing, data: Class
   const isUploaded = platform === "Canvas" || platform === "Moodle";
   const ownPage = `../students/${student}.html#${task}`;
   const page = isUploaded ? `../feedback/${task}/${student}.html` : ownPage;
-  const isGroupPage = isUploaded && listRecipients(data, student, task, submission?.hash ?? "").length > 1;
+  const isGroupPage = isUploaded && findPlatformView(data, student, task).reader === "group";
 
   return html`<a class="control" target="_blank" href="${page}"><kbd>V</kbd> ${isGroupPage ? "Group" : "Student"}'s page</a>
 ${isGroupPage && html`<a class="control" target="_blank" href="${ownPage}">Own page</a>`}`;

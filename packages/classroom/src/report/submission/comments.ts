@@ -1,10 +1,10 @@
 /** Renders what the instructor has written to a student: gathered above the panes, and beside the lines of the code. */
 
-import { countedAttempt } from "../../standings/attempts.ts";
-import type { Standing } from "../../standings/graded-class.ts";
-import { type LineComment, listLineComments } from "../../standings/line-comments.ts";
+import { formatCommentPoints } from "../../grade/typed-points.ts";
+import type { Comment } from "../../standings/comments.ts";
+import { type Standing, worthOf } from "../../standings/graded-class.ts";
 import { listCauses } from "../causes.ts";
-import { createCommentForm, createEditForm, createLinesForm, formatPlace } from "../controls/comment-forms.ts";
+import { createEditForm, createLinesForm, formatPlace } from "../controls/comment-forms.ts";
 import { renderFormButton } from "../controls/form.ts";
 import { createGradeForm } from "../controls/toolbar.ts";
 import { highlightLines, renderComment } from "../markup.ts";
@@ -14,11 +14,11 @@ import { hasControls, listReadable, nameAuthor, type View } from "./view.ts";
 
 /** Of a concealed failure, students see just the comment. */
 export function renderGatheredComments(standing: Standing, view: View): Html | false {
-  const { student, task, records, grade } = standing;
+  const { records, grade, comments } = standing;
   const { data } = view.report;
   const isEditable = hasControls(view);
-  const comment = !view.isForGroup && data.noteFor(student, task)?.comment;
-  const lineComments = listOwnComments(standing, view);
+  const renderRows = (isOnLines: boolean) =>
+    comments.filter(({ lines }) => !!lines === isOnLines).map((comment) => renderCommentRow(comment, standing, view));
 
   const rows = [
     grade?.override &&
@@ -27,19 +27,14 @@ export function renderGatheredComments(standing: Standing, view: View): Html | f
         renderComment(grade.override.reason),
         isEditable && renderFormButton("Edit", createGradeForm(data, standing)),
       ),
-    comment &&
-      renderRow(
-        "Overall",
-        renderComment(comment),
-        isEditable && renderFormButton("Edit", createCommentForm(data, standing)),
-      ),
+    ...renderRows(false),
     ...listComments(records, view).map((text) => renderRow(linkFailure(text, standing, view), renderComment(text))),
-    ...lineComments.map((lineComment) => renderLineRow(lineComment, standing, view)),
+    ...renderRows(true),
   ].filter(Boolean);
 
   // The instructor needs the room, so the list starts folded if the panes show all that it has.
-  const hasOtherVersion = lineComments.some((lineComment) => !isOnCountedWork(lineComment, standing));
-  const isOpen = view.reader === "student" || !!comment || !!grade?.override || hasOtherVersion;
+  const isOnlyHere = ({ lines, hasLapsed }: Comment) => !lines || hasLapsed;
+  const isOpen = view.reader === "student" || !!grade?.override || comments.some(isOnlyHere);
   return (
     rows.length > 0 &&
     html`<details class="gathered"${isOpen && html` open`}><summary>${nameAuthor(view)} (${rows.length})</summary>
@@ -58,24 +53,24 @@ function renderRow(label: HtmlValue, body: HtmlValue, button?: HtmlValue): Html 
 }
 
 /** A comment on another version has the lines that it was about, because their numbers mean nothing in this one. */
-function renderLineRow(comment: LineComment, standing: Standing, view: View): Html {
-  const { id, file, quote, text } = comment;
+function renderCommentRow(comment: Comment, standing: Standing, view: View): Html {
+  const { id, lines, hasLapsed } = comment;
+  const body = renderText(comment, standing, view);
   const button = renderEditButton(comment, standing, view);
-  if (isOnCountedWork(comment, standing))
-    return renderRow(html`<a href="#comment-${id}">${formatPlace(comment)}</a>`, renderComment(text), button);
+  if (!lines) return renderRow("Overall", body, button);
+  if (hasLapsed || standing.isOld)
+    return renderRow(`${lines.file}, another version`, html`<pre>${lines.quote}</pre>${body}`, button);
 
-  return renderRow(`${file}, another version`, html`<pre>${quote}</pre>${renderComment(text)}`, button);
+  return renderRow(html`<a href="#comment-${id}">${formatPlace(lines)}</a>`, body, button);
 }
 
-function isOnCountedWork({ hash }: LineComment, { submission, grade, isOld }: Standing): boolean {
-  return !!submission && !!grade && !isOld && countedAttempt(submission, grade).hash === hash;
+function renderText({ text, points, hasLapsed }: Comment, { task, grade, gap }: Standing, view: View): Html {
+  const amount = formatCommentPoints(points, worthOf(view.report.data, task));
+  const isCounted = !hasLapsed && !gap && !grade?.override;
+  return renderComment(text, amount && html`<b class="points">${amount}${!isCounted && ", not counted"}</b> `);
 }
 
-function listOwnComments({ student, task }: Standing, view: View): LineComment[] {
-  return listLineComments(view.report.data, student, task).filter(({ isForGroup }) => isForGroup || !view.isForGroup);
-}
-
-function renderEditButton(comment: LineComment, standing: Standing, view: View): Html | false {
+function renderEditButton(comment: Comment, standing: Standing, view: View): Html | false {
   return hasControls(view) && renderFormButton("Edit", createEditForm(view.report.data, standing, comment));
 }
 
@@ -88,16 +83,19 @@ interface Listing {
 
 /** Renders a file, with each comment below the last of its lines. */
 export function renderCommentedCode({ hash, path, text }: Listing, standing: Standing, view: View): Html {
-  const comments = listOwnComments(standing, view).filter((comment) => comment.hash === hash && comment.file === path);
-  const renderNote = (comment: LineComment) => {
-    const label = view.reader === "student" ? `${nameAuthor(view)}, on ${formatPlace(comment)}` : formatPlace(comment);
+  const comments = standing.comments.flatMap(({ lines, ...comment }) =>
+    lines?.hash === hash && lines.file === path ? { ...comment, lines } : [],
+  );
+  const renderNote = (comment: (typeof comments)[number]) => {
+    const place = formatPlace(comment.lines);
+    const label = view.reader === "student" ? `${nameAuthor(view)}, on ${place}` : place;
     return html`<li class="note" id="comment-${comment.id}">${renderEditButton(comment, standing, view)}
-<span class="muted">${label}</span>${renderComment(comment.text)}</li>`;
+<span class="muted">${label}</span>${renderText(comment, standing, view)}</li>`;
   };
 
   const lines = highlightLines(text).map((line, index) => {
-    const covering = comments.filter(({ from, to }) => from <= index + 1 && index + 1 <= to);
-    const notes = covering.filter(({ to }) => to === index + 1).map(renderNote);
+    const covering = comments.filter(({ lines: { from, to } }) => from <= index + 1 && index + 1 <= to);
+    const notes = covering.filter(({ lines }) => lines.to === index + 1).map(renderNote);
     return html`<li${covering.length > 0 && html` class="noted"`}>${line}</li>${notes}`;
   });
 

@@ -12,9 +12,11 @@ import { DateTime } from "luxon";
 import { joinParts } from "../../feedback/results-files.ts";
 import type { Grade } from "../../grade/gradebook.ts";
 import { computeLateness, roundPoints, sumPoints } from "../../grade/make-gradebook.ts";
+import { formatCommentPoints, scalePoints } from "../../grade/typed-points.ts";
 import { countedAttempt } from "../../standings/attempts.ts";
 import type { Gap, Standing } from "../../standings/graded-class.ts";
-import { type Html, html } from "../page.ts";
+import { renderCodeSpans } from "../markup.ts";
+import { type Html, type HtmlValue, html } from "../page.ts";
 
 /** Reasons for an empty grade, worded for students, who can't collect or grade anything. */
 const gapLabels: Readonly<Record<Gap, string>> = {
@@ -47,8 +49,8 @@ function renderParagraphs(...texts: readonly (Html | string | false)[]): Html[] 
 
 /** Every number is on the assignment's scale, like the grade above it. */
 function pointsText(grade: Grade, { gap, records }: Standing): string {
-  const { status, points, final, worth, isTimeUnknown, override } = grade;
-  const earned = roundPoints((points / 100) * worth);
+  const { status, points, final, worth, isTimeUnknown, override, commentPoints } = grade;
+  const earned = scalePoints(points, worth);
 
   const outOf = roundPoints(sumPoints(records).outOf);
   const isScaled = outOf !== 0 && outOf !== worth;
@@ -57,7 +59,7 @@ function pointsText(grade: Grade, { gap, records }: Standing): string {
   const lateness = latenessText(grade);
   const cost = isTimeUnknown
     ? "The submission time is unknown, so it does not count as late."
-    : `${lateness}: ${plural(roundPoints(earned - final), "point")} off. ${final} of ${worth} points count.`;
+    : `${lateness}: ${plural(findLateCost(grade), "point")} off.${commentPoints ? "" : ` ${final} of ${worth} points count.`}`;
 
   const messages = {
     graded: [`${earned} of ${worth} points as graded.`, lateness && cost, scaling],
@@ -68,6 +70,30 @@ function pointsText(grade: Grade, { gap, records }: Standing): string {
 
   const overrideNote = override && `Graded manually: ${final} of ${worth}.`;
   return joinParts(" ", ...messages[status], overrideNote);
+}
+
+/** The difference of two rounded numbers, so that the page adds up. */
+function findLateCost({ points, penalty, worth }: Grade): number {
+  return roundPoints(scalePoints(points, worth) - scalePoints(points - penalty, worth));
+}
+
+/** Adds up a grade that has points from comments. */
+export function renderSum({ grade, gap, comments }: Standing): Html | false {
+  const counted = comments.filter(({ points, hasLapsed }) => points !== 0 && !hasLapsed);
+  if (!grade || gap || grade.override || counted.length === 0) return false;
+
+  const { points, penalty, commentPoints = 0, final, worth } = grade;
+  const renderRow = (label: HtmlValue, value: string | number) =>
+    html`<tr><th scope="row">${label}</th><td>${value}</td></tr>`;
+  const rows = [
+    renderRow("The grader", scalePoints(points, worth)),
+    penalty > 0 && renderRow(latenessText(grade), `−${findLateCost(grade)}`),
+    ...counted.map(({ text, points }) => renderRow(renderCodeSpans(text), formatCommentPoints(points, worth))),
+  ];
+
+  const isNegative = points - penalty + commentPoints < 0;
+  return html`<table class="sum" aria-label="How the grade adds up"><tbody>${rows}</tbody>
+<tfoot>${renderRow(isNegative ? "Grade, which is never below 0" : "Grade", `${final} of ${worth}`)}</tfoot></table>`;
 }
 
 /** Describes how late the work is. Returns an empty string if lateness doesn't apply. */

@@ -1,6 +1,7 @@
 /** Renders a student's page, which has a tab for each task: its score, its attempts, and two panes for each attempt. */
 import type { Student } from "@workbook/intake";
 import { abbreviateTask } from "../../downloads/store-download.ts";
+import type { Delivery } from "../../exports/delivery.ts";
 import type { Grade } from "../../grade/gradebook.ts";
 import { listScoredAttempts } from "../../standings/attempts.ts";
 import { getStanding, type Standing } from "../../standings/graded-class.ts";
@@ -10,7 +11,7 @@ import { type Html, html, type Report, renderPage } from "../page.ts";
 import { renderPanels, renderTabBar } from "../widgets.ts";
 import { renderGatheredComments } from "./comments.ts";
 import { renderCountedWork, renderOtherAttempt } from "./panes.ts";
-import { attemptText, describeScore, handInText, renderScore } from "./score.ts";
+import { attemptText, describeScore, handInText, renderScore, renderSum } from "./score.ts";
 import { hasControls, type PlaceInClass, type View } from "./view.ts";
 
 export function studentPage({ id, name }: Student, view: View): string {
@@ -34,11 +35,18 @@ ${tabs.length > 1 && renderTabBar("Tasks", tabs, "pills")}${status}${view.inClas
   return renderPage(`${name}: ${data.settings.name}`, body, hasControls(view));
 }
 
-/**
- * Renders the page that a whole group reads: what its upload has earned, with no member's name, comment or deadline.
- * @param shared the group's standing, from `findGroups`
- */
-export function groupPage(shared: Standing, report: Report): string {
+/** Renders the page that a platform gets for one task. */
+export function platformPage({ reader, standing }: Delivery["view"], report: Report): string {
+  if (reader === "group") return groupPage(standing, report);
+
+  const { student: id, task } = standing;
+  const student = report.data.students.find((candidate) => candidate.id === id) ?? { id, name: id };
+  const data = { ...report.data, tasks: [task] };
+  return studentPage(student, { report: { root: report.root, clusters: report.clusters, data }, reader: "student" });
+}
+
+/** Renders the page that a whole group reads: what its upload has earned, with no member's name, comment or deadline. */
+function groupPage(shared: Standing, report: Report): string {
   const { settings } = report.data;
   const view = { report, reader: "student", isForGroup: true } as const;
   const tasks = { [shared.task]: { ...settings.tasks[shared.task]!, extensions: {} } };
@@ -80,15 +88,17 @@ function renderNotices(standing: Standing, view: View): Html {
     issues.length > 0 && renderDecision(issues, standing, view),
     hasControls(view) && renderAccepted(standing, view.report.data),
     renderGatheredComments(standing, view),
+    renderSum(standing),
   ];
-  return html`<div class="notices for-${view.reader}" tabindex="0" data-live>${notices}</div>`;
+  return html`<div class="notices" data-live>${notices}</div>`;
 }
 
 function renderDecision(issues: PlaceInClass["issues"], standing: Standing, view: View): Html {
   const isServed = hasControls(view);
+  const reasons = issues.map(({ why }) => why).join(" · ");
   const steps = new Set(issues.flatMap(({ next }) => next || []));
   return html`<div class="entry"><details class="decision"${isServed && html` open`}>
-<summary><b>Needs a decision:</b> ${issues.map(({ why }) => why).join(" · ")}</summary>
+<summary><b>Needs a decision:</b> ${isServed ? nameControls(reasons) : reasons}</summary>
 ${[...steps].map((step) => html`<p>→ ${isServed ? nameControls(step) : step}</p>`)}</details>
 ${isServed && renderAcceptButton(standing, issues, view.report.data)}</div>`;
 }

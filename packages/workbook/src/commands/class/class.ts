@@ -25,7 +25,7 @@ import {
   noticesText,
   otherDueDatesText,
   type Print,
-  personalPagesText,
+  undeliveredText,
   withName,
 } from "./messages.ts";
 import { requireOneScope } from "./option-scopes.ts";
@@ -66,9 +66,10 @@ export function classCommand(): Command {
     .option("--remove-task <NN>", "remove a task from the class; adding it again restores its settings and grades")
     .option("--student <NAME>", "the student that --due and the next options apply to, by id, email address or name")
     .option("--points <N>", 'a manual grade for this student, such as 16/20 or 80%; "" removes it')
-    .option("--reason <TEXT>", "the reason for these points, which the student can read")
+    .option("--adjust <N>", 'add a comment with points, such as -2 or +1.5; "" removes the one with this --reason')
+    .option("--reason <TEXT>", "the reason for --points or --adjust, which the student can read")
     .option("--comment <TEXT>", 'a comment for the page of this student, or of all in --cluster; "" removes it')
-    .option("--cluster <NAME>", "the report's cluster of failures that --comment is for, or several, as in A,B")
+    .option("--cluster <NAME>", "the report's failure group that --comment is for, or several, as in A,B")
     .option("--handed-in <DATE>", 'when this student submitted; "" removes it')
     .option("--withdraw", "take back this student's latest emailed work, as if you had never passed it")
     .option("--accept", "take this student off the list of those to look at; without --student, everything on it")
@@ -128,11 +129,11 @@ async function run(dir: string, paths: readonly string[], options: Options, comm
 
 /** Prints what the instructor has to know about the platform, and returns it as data. */
 async function printRemarks(publication: Publication | undefined, { json }: Options) {
-  const { listOtherDueDates, listPersonalPages } = await import("@workbook/classroom/internal");
+  const { listOtherDueDates, listUndelivered } = await import("@workbook/classroom/internal");
   const otherDueDates = publication ? listOtherDueDates(publication.data) : [];
-  const personal = publication ? listPersonalPages(publication.data) : [];
+  const personal = publication ? listUndelivered(publication.data) : [];
 
-  if (!json) createPrinter({})(otherDueDatesText(otherDueDates) + personalPagesText(personal));
+  if (!json) createPrinter({})((await otherDueDatesText(otherDueDates)) + (await undeliveredText(personal)));
   return { otherDueDates, personal };
 }
 
@@ -148,7 +149,7 @@ async function printPreview(folder: ClassFolder, change: Change | undefined, opt
 
 /** Rejects options that would be ignored. */
 function requireCompleteOptions(options: Options, paths: readonly string[]): void {
-  const { student, cluster, points, reason, comment, handedIn } = options;
+  const { student, cluster, points, adjust, reason, comment, handedIn } = options;
 
   const hasStudent = student !== undefined;
   const hasCluster = cluster !== undefined;
@@ -162,11 +163,15 @@ function requireCompleteOptions(options: Options, paths: readonly string[]): voi
   if (options.withdraw && !hasStudent) throw new Error("--withdraw needs --student NAME");
   if (points !== undefined && (!hasStudent || lacksReason))
     throw new Error("--points needs --student NAME and --reason TEXT; the student can read the reason");
-  if (reason !== undefined && points === undefined)
-    throw new Error("--reason needs --points; for a remark that changes no grade, use --comment");
+  if (adjust !== undefined && (!hasStudent || !reason?.trim()))
+    throw new Error("--adjust needs --student NAME and --reason TEXT; the student can read the reason");
+  if (adjust !== undefined && points !== undefined)
+    throw new Error("--points replaces the whole grade, and --adjust changes it; pass one of them");
+  if (reason !== undefined && (points ?? adjust) === undefined)
+    throw new Error("--reason needs --points or --adjust; for a remark that changes no grade, use --comment");
   if (hasStudent && !hasStudentOption(options) && paths.length === 0)
     throw new Error(
-      "--student needs --due DATE for an extension, or --points, --comment, --handed-in, --accept or a FILE",
+      "--student needs --due DATE for an extension, or --points, --adjust, --comment, --handed-in, --accept or a FILE",
     );
 }
 
@@ -175,8 +180,8 @@ function isOnlyDecision({ student, cluster, accept }: Options, files: readonly s
   return files.length === 0 && (student ?? cluster ?? accept) !== undefined;
 }
 
-function hasStudentOption({ due, points, comment, handedIn, accept, keepGrades, withdraw }: Options): boolean {
-  return (due ?? points ?? comment ?? handedIn ?? accept ?? keepGrades ?? withdraw) !== undefined;
+function hasStudentOption({ due, points, adjust, comment, handedIn, accept, keepGrades, withdraw }: Options): boolean {
+  return (due ?? points ?? adjust ?? comment ?? handedIn ?? accept ?? keepGrades ?? withdraw) !== undefined;
 }
 
 /** Rejects a folder that isn't a class. If the user leaves it out, the first file of a glob takes its place. */
@@ -292,9 +297,9 @@ async function withdraw(folder: ClassFolder, { student = "", task }: Options, me
 /** Records the options about a student or a cluster. `decided` is the grade that they have decided on, if any. */
 async function recordDecisions(folder: ClassFolder, options: Options): Promise<Revision & { notices: Notice[] }> {
   const { recordDecision } = await import("@workbook/classroom/internal");
-  const { student, cluster, comment, points, handedIn } = options;
+  const { student, cluster, comment, points, adjust, handedIn } = options;
   if (!existsSync(folder.collected)) {
-    if ((points ?? comment ?? handedIn) === undefined) return { notices: [] };
+    if ((points ?? adjust ?? comment ?? handedIn) === undefined) return { notices: [] };
     throw new Error("the class has no submissions yet, so this was not saved; pass the submissions first");
   }
 

@@ -6,24 +6,25 @@ import { resolveTask } from "./settings.ts";
 
 /** Options of `class` that are about one student. */
 export type StudentOptions = Partial<
-  Readonly<Record<"student" | "task" | "due" | "points" | "reason" | "comment" | "handedIn", string>>
+  Readonly<Record<"student" | "task" | "due" | "points" | "adjust" | "reason" | "comment" | "handedIn", string>>
 >;
 
-/** Records `--points`, `--handed-in` and `--comment`. `decided` is the grade that the options have decided on, if any. */
+/** Records the options about one student. `decided` is the grade that the options have decided on, if any. */
 export async function recordStudentChanges(folder: ClassFolder, studentQuery: string, options: StudentOptions) {
   const { recordDecision } = await import("@workbook/classroom/internal");
-  const { due, points, reason = "", comment, handedIn } = options;
-  if ((due ?? points ?? comment ?? handedIn) === undefined) return { notices: [] };
+  const { due, points, adjust, reason = "", comment, handedIn } = options;
+  if ((due ?? points ?? adjust ?? comment ?? handedIn) === undefined) return { notices: [] };
 
   const task = await resolveTask(folder, options.task);
   const key = { student: await findStudent(task, studentQuery, folder), task };
   const decisions: Decision[] = [];
   if (points !== undefined) decisions.push({ kind: "points", ...key, points, reason });
+  if (adjust !== undefined) decisions.push({ kind: "comment", ...key, text: reason, points: adjust });
   if (handedIn !== undefined) decisions.push({ kind: "handed-in", ...key, time: handedIn });
   if (comment !== undefined) decisions.push({ kind: "comment", ...key, text: comment });
 
   const notices = decisions.flatMap((decision) => recordDecision(folder, decision));
-  return { notices, decided: (points ?? due ?? handedIn) === undefined ? undefined : key };
+  return { notices, decided: (points ?? adjust ?? due ?? handedIn) === undefined ? undefined : key };
 }
 
 /**

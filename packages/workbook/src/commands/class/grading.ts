@@ -65,7 +65,7 @@ const rounds = [
  * @param options.retry gives each of them one more round, however many it has had
  */
 export async function gradeClass(folder: ClassFolder, options: ClassOptions & KeepOptions & { retry?: boolean }) {
-  const { ClassToGrade, differences } = await import("@workbook/classroom");
+  const { ClassToGrade, differences, readClass } = await import("@workbook/classroom");
   const print = createPrinter(options);
   await requireGraders(options);
   const classToGrade = new ClassToGrade(root, folder.dir);
@@ -89,7 +89,10 @@ export async function gradeClass(folder: ClassFolder, options: ClassOptions & Ke
   }
 
   const gradebook = await settleGradebook(classToGrade, level, options);
-  return { gradebook, published, changes: differences(published, gradebook) };
+  // The published grades include the comments' points, which reading the class adds.
+  const hasComments = published?.grades.some(({ commentPoints }) => commentPoints);
+  const changes = differences(published, hasComments ? readClass(folder.dir, gradebook).gradebook : gradebook);
+  return { gradebook, published, changes };
 }
 
 /** An instructor may believe that a test of theirs is a part of a task. It may even have been one, before an update. */

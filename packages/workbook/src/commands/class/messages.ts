@@ -4,7 +4,7 @@
  */
 
 import { relative } from "node:path";
-import type { ClassData, Look, Notice } from "@workbook/classroom/internal";
+import type { ClassData, Look, Notice, Undelivered } from "@workbook/classroom/internal";
 import { printable } from "@workbook/diagram";
 import { quotePath } from "@workbook/launcher/internal/paths";
 import { bold, dim, yellow } from "../../output/colours.ts";
@@ -19,8 +19,10 @@ export async function attentionText(items: readonly Look[], data: ClassData): Pr
   if (items.length === 0) return "\nNo submissions need your attention.\n";
 
   const list = `\n${bold("Look at these students:")}\n${await reasonsText(items, data)}\n`;
-  // `--accept` doesn't apply to a comment.
-  if (items.every(({ reason }) => reason?.code === "comment-stranded")) return list;
+  // `--accept` doesn't apply to a comment on a failure.
+  const isAboutFailure = ({ reason, student }: Look) =>
+    student === undefined && (reason?.code === "comment-stranded" || reason?.code === "comments-met");
+  if (items.every(isAboutFailure)) return list;
 
   const advice = items[0]?.student
     ? "If a grade is correct as it is, --student NAME --accept takes it off this list."
@@ -54,26 +56,30 @@ export async function reasonsText(items: readonly Look[], { students }: ClassDat
 }
 
 /** Says that Moodle shows the students another deadline than the one that counts. */
-export function otherDueDatesText(dates: readonly Record<"task" | "deadline" | "ordinary", string>[]): string {
-  const toMinute = (time: string) => `${time.slice(0, 10)} ${time.slice(11, 16)}`;
-  const texts = dates.map(
-    ({ task, deadline, ordinary }) =>
-      `In Moodle, ${task} seems to be due on ${toMinute(ordinary)}, but the class's deadline counts: ${toMinute(deadline)}. ` +
-      `If Moodle is right, pass --task ${task} --due ${toMinute(ordinary).replace(" ", "T")}, or correct the time zone in class.json.`,
-  );
-  return texts.map((text) => `\n${yellow(indented(text, 0))}\n`).join("");
+export async function otherDueDatesText(
+  dates: readonly Record<"task" | "deadline" | "ordinary", string>[],
+): Promise<string> {
+  const { describeNotice } = await import("@workbook/classroom/internal");
+  return dates
+    .map((entry) => `\n${yellow(indented(describeNotice({ code: "other-due-date", ...entry }), 0))}\n`)
+    .join("");
 }
 
-/** Says where to find what a group's feedback leaves out. */
-export function personalPagesText(pages: readonly Record<"student" | "name" | "task" | "file", string>[]): string {
-  if (pages.length === 0) return "";
+/** On a platform without archives of feedback, the list can have the whole class. */
+const maxListedPages = 20;
 
-  const advice =
-    "A whole group reads its feedback, so that leaves out a member's own comment, manual grade, extension and emailed work. Send these students their own pages:";
-  const lines = pages.map(
-    ({ student, name, task, file }) => `  ${withName(student, name)}  ${task}: ${displayPath(file)}`,
-  );
-  return `\n${indented(advice, 0)}\n${formatLines(...lines)}`;
+/** Says where to find what no archive of feedback has. */
+export async function undeliveredText(pages: readonly Undelivered[]): Promise<string> {
+  const { grouped, undeliveredAdvice } = await import("@workbook/classroom/internal");
+
+  const sections = [...grouped(pages, ({ cause }) => cause)].map(([cause, all]) => {
+    const lines = all
+      .slice(0, maxListedPages)
+      .map(({ student, name, task, file }) => `  ${withName(student, name)}  ${task}: ${displayPath(file)}`);
+    if (all.length > lines.length) lines.push(`  and ${all.length - lines.length} more; npm run review lists them all`);
+    return `\n${indented(undeliveredAdvice[cause], 0)}\n${formatLines(...lines)}`;
+  });
+  return sections.join("");
 }
 
 export async function noticesText(notices: readonly Notice[]): Promise<string> {
@@ -81,7 +87,13 @@ export async function noticesText(notices: readonly Notice[]): Promise<string> {
   return notices.map((notice) => formatNotice(notice, describeNotice(notice))).join("");
 }
 
-const warnings = new Set<Notice["code"]>(["points-warning", "waiting", "forgotten-again", "edited-submission"]);
+const warnings = new Set<Notice["code"]>([
+  "points-warning",
+  "points-unused",
+  "waiting",
+  "forgotten-again",
+  "edited-submission",
+]);
 
 export function formatNotice({ code }: Notice, text: string): string {
   return warnings.has(code) ? yellow(formatLines(text)) : formatLines(text);

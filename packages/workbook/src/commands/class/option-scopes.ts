@@ -3,7 +3,16 @@ import { quoteForShell } from "@workbook/launcher/internal/paths";
 import type { Command, Option } from "commander";
 
 const classFlags = ["--worth", "--late", "--late-cap", "--column", "--remove-task"];
-const studentFlags = ["--due", "--points", "--reason", "--comment", "--handed-in", "--withdraw", "--accept"];
+const studentFlags = [
+  "--due",
+  "--points",
+  "--adjust",
+  "--reason",
+  "--comment",
+  "--handed-in",
+  "--withdraw",
+  "--accept",
+];
 const keepFlags = ["--keep-grades", "--no-keep-grades"];
 
 /** @throws Error that splits the command in two */

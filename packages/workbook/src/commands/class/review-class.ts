@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import { resolve } from "node:path";
-import { classFolder, ReviewSite } from "@workbook/classroom/internal";
+import { classFolder, listUndelivered, ReviewSite, readClass } from "@workbook/classroom/internal";
 import { root } from "@workbook/course/internal/installation";
 import { bold } from "../../output/colours.ts";
 import { indented, openInBrowser, print, setStatusLine } from "../../output/print.ts";
@@ -13,7 +13,7 @@ import { handleOneTimeLink, isOneTimeLink } from "../../serving/one-time-links.t
 import { reviewPorts, startOnFreePort } from "../../serving/ports.ts";
 import { keyParameter } from "../../serving/protocol.ts";
 import { requireKey } from "../../serving/require-key.ts";
-import { displayPath, formatLines } from "./messages.ts";
+import { displayPath, formatLines, undeliveredText } from "./messages.ts";
 
 export async function reviewClass(path: string): Promise<void> {
   const folder = classFolder(resolve(path));
@@ -53,5 +53,5 @@ export async function reviewClass(path: string): Promise<void> {
   for (const { file, how, changes, warning } of uploads)
     if (changes !== 0)
       print(`${bold("Upload")}  ${displayPath(file)}\n${indented([how, warning ?? []].flat().join("\n"), 8)}\n`);
-  print(formatLines(...problems));
+  print(formatLines(...problems) + (await undeliveredText(listUndelivered(readClass(folder.dir)))));
 }

@@ -32,7 +32,7 @@ export async function publicationText(publication: Publication): Promise<string>
     `${bold("Review")}  npm run review -- ${displayPath(data.dir)}\n`,
     ...uploads.map((upload) => uploadText(upload, data.gradebook)),
     formatLines(...problemTexts, ...(uploads.length + problems.length === 0 ? [advice] : [])),
-    concealmentText(publication),
+    await concealmentText(publication),
     await attentionText(look, data),
   ].join("");
 }
@@ -48,14 +48,9 @@ export async function previewText({ data, changes, falls }: Preview): Promise<st
   return `\n${formatLines(heading, ...lines)}${fallsText}`;
 }
 
-function concealmentText({ concealed, revealed }: Publication): string {
-  const waiting = concealed.map(({ task, until }) => {
-    const advice =
-      until === null
-        ? 'because it has no deadline. To name them, set --due, or "showHiddenRequirements": true in class.json.'
-        : `while anybody can hand it in on time. After ${until.slice(0, 10)} ${until.slice(11, 16)}, download the submissions again, grade them, and upload the feedback again.`;
-    return `The students' pages conceal the hidden requirements of ${task} ${advice}`;
-  });
+async function concealmentText({ concealed, revealed }: Publication): Promise<string> {
+  const { describeNotice } = await import("@workbook/classroom/internal");
+  const waiting = concealed.map((entry) => describeNotice({ code: "concealed", ...entry }));
   const ended = revealed.map(
     (task) => `The students' pages now name the hidden requirements of ${task}, so upload the feedback again.`,
   );

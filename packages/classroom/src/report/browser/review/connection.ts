@@ -15,7 +15,10 @@ export interface Conflict {
 }
 
 export class Failure extends Error {
-  readonly problem: Conflict | { readonly code: "disconnected" | "other" };
+  readonly problem:
+    | Conflict
+    | { readonly code: "scale-changed"; readonly worth: number }
+    | { readonly code: "disconnected" | "other" };
 
   constructor(message: string, problem: Failure["problem"] = { code: "other" }) {
     super(message);
@@ -45,14 +48,42 @@ export async function call<Result>(name: string, body: object): Promise<Result> 
   return reply;
 }
 
-export function showStatus(headline: string, detail = ""): void {
-  status.className = "";
-  delete status.dataset["about"];
-  status.replaceChildren(createElement("b", headline), " ", detail);
+interface Status {
+  readonly headline: string;
+  readonly detail: string;
+  /** What wasn't saved, if it's a failure. */
+  readonly failed?: "draft" | "decision";
 }
 
-export function showFailure(headline: string, error: unknown, about: "draft" | "decision" = "decision"): void {
-  showStatus(headline, (error as Error).message);
-  status.className = "failed";
-  status.dataset["about"] = about;
+export let shownStatus: Status = { headline: "", detail: "" };
+const statusKey = `status ${location.pathname}`;
+
+function show(next: Status): void {
+  shownStatus = next;
+  status.className = next.failed ? "failed" : "";
+  status.replaceChildren(createElement("b", next.headline), " ", next.detail);
+}
+
+export function showStatus(headline: string, detail = ""): void {
+  show({ headline, detail });
+}
+
+export function showFailure(headline: string, error: unknown, failed: Status["failed"] = "decision"): void {
+  show({ headline, detail: (error as Error).message, failed });
+}
+
+export function reloadWithStatus(): void {
+  sessionStorage.setItem(statusKey, JSON.stringify(shownStatus));
+  location.reload();
+}
+
+/** Says what happened just before this page was loaded. */
+export function restoreStatus(): void {
+  const stored = sessionStorage.getItem(statusKey);
+  sessionStorage.removeItem(statusKey);
+  if (stored) show(JSON.parse(stored));
+  if (location.search !== "?outdated") return;
+
+  showFailure("Not downloaded.", new Error("That file was out of date."));
+  history.replaceState(null, "", location.pathname + location.hash);
 }

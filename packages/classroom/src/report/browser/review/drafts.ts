@@ -7,7 +7,7 @@
  */
 import type { DraftChange } from "../../../review/drafts.ts";
 import type { Form } from "../../controls/form.ts";
-import { call, disconnection, pathInReport, showFailure, showStatus, status } from "./connection.ts";
+import { call, disconnection, pathInReport, showFailure, shownStatus, showStatus, status } from "./connection.ts";
 
 export interface Draft {
   readonly id: string;
@@ -69,9 +69,9 @@ function flush(): void {
         if (disconnection) throw disconnection;
         await call("drafts", JSON.parse(json));
         if (localStorage.getItem(key) === json) localStorage.removeItem(key);
-        if (status.dataset["about"] === "draft") showStatus("");
+        if (shownStatus.failed === "draft") showStatus("");
       } catch (error) {
-        if (status.className !== "failed") showFailure("Your draft isn't on disk yet.", error, "draft");
+        if (!shownStatus.failed) showFailure("Your draft isn't on disk yet.", error, "draft");
         dispatchEvent(new CustomEvent("draft-failed", { detail: error }));
       }
   });

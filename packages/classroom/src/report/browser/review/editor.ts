@@ -3,7 +3,7 @@ import type { Decision } from "../../../review/decision.ts";
 import type { Field, Form } from "../../controls/form.ts";
 import { createElement } from "../code-pane.ts";
 import { reveal } from "../tabs.ts";
-import { type Conflict, Failure, showFailure, showStatus, status } from "./connection.ts";
+import { type Conflict, Failure, showFailure, shownStatus, showStatus, status } from "./connection.ts";
 import { type Draft, drafts, moveTo, replaceDraft } from "./drafts.ts";
 import { choose } from "./lines.ts";
 import { refresh, save } from "./save.ts";
@@ -13,7 +13,9 @@ let editor: Editor | undefined;
 
 export function openForm(form: Form): void {
   const draft = [...drafts].findLast((candidate) => candidate.form.subject === form.subject);
-  open(draft?.form ?? form, draft);
+  const isNew = "id" in form.decision && form.decision.id === "";
+  const decision = isNew ? { ...form.decision, id: crypto.randomUUID() } : form.decision;
+  open(draft?.form ?? { ...form, decision }, draft);
 }
 
 /** After a reload, the form that was open comes back. */
@@ -116,6 +118,7 @@ class Editor {
 
   private createField({ name, label, example }: Field): HTMLElement[] {
     const field = createElement(example === undefined ? "textarea" : "input");
+    field.name = name;
     field.value = readValue(this.form.decision, name);
     field.placeholder = example === undefined ? "Put code in `backticks`." : `such as ${example}`;
     field.addEventListener("input", () => this.change(name, field.value));
@@ -123,7 +126,10 @@ class Editor {
     const isComment = name === "text" && field instanceof HTMLTextAreaElement;
     const labelled = createElement("label", createElement("span", label), field);
     labelled.className = name === "text" ? "unnamed" : "";
-    return isComment ? [labelled, createSuggestions(field, this.form.task)] : [labelled];
+    if (!isComment) return [labelled];
+
+    const findPointsField = () => this.element.querySelector<HTMLInputElement>('input[name="points"]');
+    return [labelled, createSuggestions(field, findPointsField, this.form.task)];
   }
 
   private createButtons(): HTMLElement {
@@ -154,7 +160,7 @@ class Editor {
   private change(name: Field["name"], value: string): void {
     this.form = { ...this.form, decision: { ...this.form.decision, [name]: value } };
     this.draft = replaceDraft(this.draft, this.isBlank() ? undefined : this.form);
-    if (status.className !== "failed") showStatus("");
+    if (!shownStatus.failed) showStatus("");
   }
 
   private isBlank(): boolean {
@@ -163,8 +169,8 @@ class Editor {
 
   private discard(): void {
     this.draft = replaceDraft(this.draft, undefined);
+    if (shownStatus.failed === "decision") showStatus("");
     this.close();
-    listDrafts();
     void refresh();
   }
 
@@ -172,7 +178,7 @@ class Editor {
     if (this.isBlank() && !this.form.undo) return this.close();
 
     // An empty first field would undo the decision, and drop the text in the others.
-    const first = this.fieldset.querySelector<HTMLInputElement>(":scope > label > input");
+    const first = this.fieldset.querySelector<HTMLInputElement>(":scope > label:first-of-type > input");
     if (first) first.required = !isUndo && !this.isBlank();
     if (!this.element.reportValidity()) return;
 
@@ -181,8 +187,13 @@ class Editor {
     this.element.focus();
     this.fieldset.disabled = true;
     try {
-      await save(decision);
-      this.discard();
+      const notices = await save(decision);
+      this.draft = replaceDraft(this.draft, undefined);
+      await refresh(() => {
+        showStatus("Saved", notices);
+        this.close();
+        listDrafts();
+      });
     } catch (error) {
       this.fieldset.disabled = false;
       this.showProblem(error as Failure);
@@ -194,12 +205,21 @@ class Editor {
     showFailure("Not saved.", editor === this ? new Error("") : error);
     this.problem.replaceChildren(error.message);
     this.offerReconnection(error);
-    if (error.problem.code !== "conflict") return;
+    const { problem } = error;
+    if (problem.code === "scale-changed") {
+      this.acknowledge({ worth: problem.worth });
+      void refresh();
+    }
+    if (problem.code !== "conflict") return;
 
-    // Now that both versions are shown, the next save may replace the other one.
-    this.problem.replaceChildren(...renderConflict(error.problem));
-    this.form = { ...this.form, decision: { ...this.form.decision, seen: error.problem.version } as Decision };
+    this.problem.replaceChildren(...renderConflict(problem));
+    this.acknowledge({ seen: problem.version });
     this.saveButton.lastChild?.replaceWith("Save mine instead");
+  }
+
+  /** Now that the form has shown what has changed, the next save may go ahead. */
+  private acknowledge(change: { worth: number } | { seen: string }): void {
+    this.form = { ...this.form, decision: { ...this.form.decision, ...change } as Decision };
   }
 }
 

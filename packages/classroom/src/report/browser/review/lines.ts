@@ -131,6 +131,6 @@ function comment({ listing, anchor, cursor }: Choice): void {
   const from = Math.min(anchor, cursor) + 1;
   const to = Math.max(anchor, cursor) + 1;
   const lines = from === to ? `:${from}` : `:${from}–${to}`;
-  const decision = { ...form.decision, id: crypto.randomUUID(), place: { ...form.decision.place, from, to } };
+  const decision = { ...form.decision, place: { ...form.decision.place, from, to } };
   openForm({ ...form, subject: form.subject + lines, title: form.title + lines, decision });
 }

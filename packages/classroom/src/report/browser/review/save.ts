@@ -1,31 +1,35 @@
 /** Saves a decision, and updates the page in place, so that its run and its code stay where they are. */
 import type { Decision } from "../../../review/decision.ts";
 import { listLines } from "../code-pane.ts";
-import { call, showStatus } from "./connection.ts";
+import { call, reloadWithStatus, showStatus } from "./connection.ts";
 
 /** After this time, a save is probably waiting for the class's lock. */
 const slowMs = 2000;
 
-/** Resolves once the decision is on disk. */
-export async function save(decision: Decision): Promise<void> {
+/** Resolves once the decision is on disk, with what there is to say about it. */
+export async function save(decision: Decision): Promise<string> {
   showStatus("Saving…");
   const timer = setTimeout(() => showStatus("Saving…", "Another command may be using the class."), slowMs);
   const notices = await call<string[]>("decisions", decision).finally(() => clearTimeout(timer));
-  showStatus("Saved", notices.join(" · "));
+  return notices.join(" · ");
 }
 
 let latestRefresh = 0;
 
-/** Fetches the page again, and takes over its comments on lines and the parts that are marked `data-live`. */
-export async function refresh(): Promise<void> {
+/**
+ * Fetches the page again, and takes over its comments on lines and the parts that are marked `data-live`.
+ * @param onFetched runs just before that, so that no key meets a control that is outdated
+ */
+export async function refresh(onFetched = () => {}): Promise<void> {
   const turn = ++latestRefresh;
   const text = await fetch(location.pathname)
     .then((response) => (response.ok ? response.text() : ""))
     .catch(() => "");
+  onFetched();
   if (!text || turn !== latestRefresh) return;
 
   const fresh = new DOMParser().parseFromString(text, "text/html");
-  if (describeLayout(fresh) !== describeLayout(document)) return location.reload();
+  if (describeLayout(fresh) !== describeLayout(document)) return reloadWithStatus();
 
   for (const [part, freshPart] of pair(fresh, "[data-live]")) replaceContent(part, freshPart);
   for (const [listing, freshListing] of pair(fresh, ".code")) replaceNotes(listing, freshListing);

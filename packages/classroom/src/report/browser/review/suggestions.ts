@@ -1,29 +1,44 @@
-/** Offers the task's earlier comments that have all the words typed so far. */
+/** Offers the task's earlier comments that have all the words typed so far. Before that, it offers those with points. */
+import type { EarlierComment } from "../../../review/state.ts";
 import { createElement } from "../code-pane.ts";
 import { call } from "./connection.ts";
 
 const minLetters = 2;
-const maxSuggestions = 4;
+const maxSuggestions = 6;
 
-export function createSuggestions(field: HTMLTextAreaElement, task: string): HTMLElement {
+/** @param findPointsField a comment on a failure has none */
+export function createSuggestions(
+  field: HTMLTextAreaElement,
+  findPointsField: () => HTMLInputElement | null,
+  task: string,
+): HTMLElement {
   const list = createElement("div");
   list.className = "suggestions";
-  let earlier: readonly string[] = [];
+  let earlier: readonly EarlierComment[] = [];
 
+  const reuse = ({ text, points }: EarlierComment) => {
+    fill(findPointsField(), points);
+    fill(field, text);
+    field.focus();
+  };
   const update = () => {
     const typed = field.value.trim();
     const words = typed.toLowerCase().split(/\s+/);
-    const matches = earlier.filter(
-      (text) => text !== typed && words.every((word) => text.toLowerCase().includes(word)),
-    );
-    const shown = typed.length < minLetters ? [] : matches.slice(0, maxSuggestions);
+    const isOffered = ({ text, points }: EarlierComment) =>
+      typed.length < minLetters
+        ? points !== "" && findPointsField() !== null
+        : text !== typed && words.every((word) => text.toLowerCase().includes(word));
+    const shown = earlier.filter(isOffered).slice(0, maxSuggestions);
     const heading = createElement("p", createElement("kbd", "↓"), " reuse an earlier comment");
-    list.replaceChildren(...(shown.length > 0 ? [heading] : []), ...shown.map((text) => createChoice(text, field)));
+    list.replaceChildren(
+      ...(shown.length > 0 ? [heading] : []),
+      ...shown.map((comment) => createChoice(comment, reuse)),
+    );
   };
   field.addEventListener("input", update);
-  void call<string[]>("earlier-comments", { task }).then(
-    (texts) => {
-      earlier = texts;
+  void call<EarlierComment[]>("earlier-comments", { task }).then(
+    (comments) => {
+      earlier = comments;
       update();
     },
     // A save will say that the server has stopped.
@@ -44,13 +59,17 @@ export function createSuggestions(field: HTMLTextAreaElement, task: string): HTM
   return list;
 }
 
-function createChoice(text: string, field: HTMLTextAreaElement): HTMLElement {
-  const button = createElement("button", text);
+function createChoice(comment: EarlierComment, reuse: (comment: EarlierComment) => void): HTMLElement {
+  const { text, points, count } = comment;
+  const students = createElement("small", `${count} ${count === 1 ? "student" : "students"}`);
+  const button = createElement("button", createElement("b", points), createElement("span", text), students);
   button.type = "button";
-  button.addEventListener("click", () => {
-    field.value = text;
-    field.focus();
-    field.dispatchEvent(new Event("input", { bubbles: true }));
-  });
+  button.addEventListener("click", () => reuse(comment));
   return button;
+}
+
+function fill(field: HTMLInputElement | HTMLTextAreaElement | null, value: string): void {
+  if (!field) return;
+  field.value = value;
+  field.dispatchEvent(new Event("input", { bubbles: true }));
 }
