@@ -4,12 +4,13 @@
  * @module-tag thorough
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createTempFolder } from "@workbook/test-kit";
 import { beforeEach, expect, test } from "vitest";
 import { failureSignature, findClusters } from "../src/failures/clusters.ts";
 import { classFolder, commentOn, Results, readClass } from "../src/index.ts";
+import { listFailureComments } from "../src/records/comments.ts";
 import files from "./released/class-8f353e49.json" with { type: "json" };
 
 /** The keys that the release gave to this class's clusters. */
@@ -53,7 +54,10 @@ function regradeReworded(): void {
 }
 
 function storeReleasedComments(): void {
-  writeFileSync(classFolder(dir).comments, JSON.stringify(Object.fromEntries(releasedKeys.map((key) => [key, key]))));
+  writeFileSync(
+    classFolder(dir).formerComments,
+    JSON.stringify(Object.fromEntries(releasedKeys.map((key) => [key, key]))),
+  );
 }
 
 test("a reworded message keeps its cluster's key and comment", () => {
@@ -83,7 +87,7 @@ test("a comment under a release's key can be replaced by that key, and removed, 
   expect(commentsByFailure()).toEqual(before.map((row) => row.replace(comment, "new")));
   commentOn(dir, name, "");
   expect(clusters().find((one) => one.name === name)?.comment).toBeUndefined();
-  expect(readFileSync(classFolder(dir).comments, "utf8")).not.toContain(comment);
+  expect(JSON.stringify(listFailureComments(readClass(dir).comments))).not.toContain(comment);
 });
 
 test("an exception's signature doesn't depend on the words around it", () => {
@@ -97,7 +101,7 @@ test("one comment can go to several clusters, but to none if one of their names 
   const [first, second] = clusters().map(({ name }) => name);
   const listCommented = () => clusters().flatMap(({ name, comment }) => (comment ? name : []));
 
-  expect(() => commentOn(dir, `${first},nonsense`, "Think.")).toThrow("there is no cluster nonsense");
+  expect(() => commentOn(dir, `${first},nonsense`, "Think.")).toThrow("there is no failure group nonsense");
   expect(listCommented()).toEqual([]);
   commentOn(dir, `${first},${second}`, "Think.");
   expect(listCommented()).toEqual([first, second]);

@@ -78,12 +78,12 @@ test("an export removes outdated results", () => {
   expect(existsSync(results)).toBe(false);
 });
 
-test("an export uses the published worth of a task, even if the settings have changed since", () => {
+test("an export scales the points with the maximum, if the settings have changed since publishing", () => {
   const students = [{ id: "ann", name: "Ann" }];
   const dir = classToExport({ students, tasks: { [task]: past }, grades: [{ student: "ann", task, points: 50 }] });
   const settings = join(dir, "class.json");
   writeFileSync(settings, readFileSync(settings, "utf8").replace('"worth":20', '"worth":50'));
   exportClass(dir);
   const rows = parse(readFileSync(join(dir, "exports", "canvas.csv"))) as string[][];
-  expect(rows.map((row) => row.at(-1))).toEqual([task, "20", "10"]);
+  expect(rows.map((row) => row.at(-1))).toEqual([task, "50", "25"]);
 });

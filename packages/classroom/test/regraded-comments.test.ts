@@ -142,9 +142,9 @@ it.each([
 });
 
 it("a colleague's comment that arrives after the regrade is listed", () => {
-  writeFiles(dir, { "comments.json": "{}" });
+  writeFiles(dir, { "comments.json": "{}", "comments.jsonl": "" });
   regrade("b", otherRuns);
-  writeFiles(dir, { "comments.json": files["comments.json"] });
+  writeFiles(dir, { "comments.jsonl": files["comments.jsonl"] });
 
   expect(listStranded()).toMatchObject([{ text, names: ["5d0abd58", "c136d47a", "c59757a8"] }]);
 });

@@ -73,7 +73,7 @@ test("a comment reaches every student in a cluster, and can be removed", () => {
   commentOn(dir, name, "");
   writeReport(root, dir);
   expect(text("students/ann.html")).not.toContain("Think of");
-  expect(() => commentOn(dir, "nonsense", "x")).toThrow("there is no cluster nonsense");
+  expect(() => commentOn(dir, "nonsense", "x")).toThrow("there is no failure group nonsense");
 });
 
 /** A counterexample: the vote of one participant is lost. */

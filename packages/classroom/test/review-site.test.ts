@@ -94,7 +94,7 @@ test("after a resubmission, a comment is shown with the lines that it quoted, an
   writeFiles(dir, {
     "collected.json": collected.replace(
       '"hash":"ann"',
-      '"attempts":[{"source":"","hash":"ann","files":[],"leftOut":[]}],"hash":"again"',
+      '"attempts":[{"source":"","hash":"ann","files":[],"leftOut":[],"problems":[]}],"hash":"again"',
     ),
     "gradebook.json": readFileSync(classFolder(dir).gradebook, "utf8").replace(keyFor("ann"), keyFor("again")),
   });

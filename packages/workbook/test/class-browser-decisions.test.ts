@@ -10,7 +10,6 @@ import {
   classFolder,
   type Decision,
   decide,
-  listLineComments,
   lockClass,
   lookAt,
   publishClass,
@@ -21,6 +20,7 @@ import { root } from "@workbook/course/internal/installation";
 import { waitUntil, writeFiles } from "@workbook/test-kit";
 import { expect, test, vi } from "vitest";
 import { listUnreviewed, readReviewState } from "../../classroom/src/review/state.ts";
+import { getStanding } from "../../classroom/src/standings/graded-class.ts";
 import { readFilesState } from "../../classroom/src/transaction/files.ts";
 import { contentsOf } from "../../intake/src/files.ts";
 import { code, course, first, gradebook, onCanvas, stubCourse, type, zip } from "./class-course.ts";
@@ -50,7 +50,7 @@ function onLine(dir: string, grade: typeof ann, id: string, text: string, to = 1
 }
 
 const listTexts = (dir: string) =>
-  ["501", "502", "503"].map((id) => listLineComments(readClass(dir), id, first).map(({ text }) => text));
+  ["501", "502", "503"].map((id) => getStanding(readClass(dir), id, first).comments.map(({ text }) => text));
 const give = (points: string): Decision => ({ kind: "points", ...cy, points, reason: points && "oral check" });
 const write = (dir: string) => updateFiles(root, classFolder(dir));
 
@@ -68,10 +68,10 @@ test("a comment on a line reaches the group, keeps its line, and is forgotten wi
   const { hash } = readClass(dir).submissionOf("503", first)!;
   download(15, { "submissions (1).zip": await zip({ [onCanvas(2, "work.zip", 9100)]: await zip(code(90)) }) });
   await update();
-  expect(readReviewState(readClass(dir), "503", first)).toMatchObject({
-    lineComments: [{ hash, quote: "// earns 50", isForGroup: false }],
-    reviewed: { isReviewed: false },
-  });
+  expect(readReviewState(readClass(dir), "503", first).reviewed.isReviewed).toBe(false);
+  expect(getStanding(readClass(dir), "503", first).comments).toMatchObject([
+    { lines: { hash, quote: "// earns 50" }, audience: { kind: "student" } },
+  ]);
 
   writeFiles(classFolder(dir).drafts, { "503.json": '"Only for you, and more"' });
   for (const id of ["501", "503"]) await inThisProcess("forget", dir, id, "--yes");
@@ -81,8 +81,8 @@ test("a comment on a line reaches the group, keeps its line, and is forgotten wi
 
 test("a stale change is refused with both versions, and a retry isn't", async () => {
   const { dir } = await gradedCourse();
-  const { comment, points } = readReviewState(readClass(dir), "503", first);
-  const say = (text: string) => decide(dir, { kind: "comment", ...cy, text, seen: comment.version });
+  const { points } = readReviewState(readClass(dir), "503", first);
+  const say = (text: string) => decide(dir, { kind: "comment", ...cy, text, seen: "" });
 
   await say("Mine");
   await say("Mine");

@@ -61,13 +61,24 @@ describe.skipIf(!hasGit)("after a Git merge in either direction", () => {
     ["removal of points", give("8/20"), ["--points", ""], "16 of 20"],
     ["extension", ["--due", "2020-03-13"], ["--due", "2020-03-11"], "18 of 20"],
     ["submission time", ["--handed-in", "2020-03-09 10:00"], ["--handed-in", "2020-03-13 10:00"], "14 of 20"],
-    ["comment", ["--comment", "See me"], ["--comment", "All settled"], "All settled"],
   ])("the later %s counts, and the student is listed", async (_, earlier, later, shown) => {
     for (const dir of await decideTwice((await gradedCourse()).dir, earlier, later)) {
       const { reasons, err } = await type(dir);
       expect(readFileSync(join(dir, "report/students/502.html"), "utf8")).toContain(shown);
       expect(reasons()[1]).toContainEqual(expect.objectContaining({ code: "decisions-met" }));
       expect(err).not.toContain("has changed since");
+    }
+  });
+
+  test("both comments stay, and the student is listed", async () => {
+    for (const dir of await decideTwice(
+      (await gradedCourse()).dir,
+      ["--comment", "See me"],
+      ["--comment", "All settled"],
+    )) {
+      const { reasons } = await type(dir);
+      expect(readFileSync(join(dir, "report/students/502.html"), "utf8")).toMatch(/See me\s+All settled/);
+      expect(reasons()[1]).toContainEqual(expect.objectContaining({ code: "comments-met" }));
     }
   });
 

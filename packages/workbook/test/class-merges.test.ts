@@ -94,19 +94,23 @@ describe.skipIf(!hasGit)("after a Git merge (needs Git)", () => {
     expect((await type(dir, "--accept")).look).toEqual([]);
   });
 
-  test.each(["ours", "theirs"] as const)("the later comment on a cluster counts if %s is kept", async (side) => {
-    const { dir, download, update } = await gradedCourse();
-    download(15, { "submissions (1).zip": await zip({ [onCanvas(2, "c.zip")]: await zip(code(undefined)) }) });
-    await update();
-    const readCluster = () => findClusters(readClass(dir))[0]!;
-    const colleague = share(dir);
-    await type(dir, "--cluster", readCluster().name, "--comment", "earlier");
-    await type(colleague, "--cluster", readCluster().name, "--comment", "later");
-    merge(dir, colleague, side);
+  test.each(["ours", "theirs"] as const)(
+    "two comments on a cluster both stay, and are listed, if %s is kept",
+    async (side) => {
+      const { dir, download, update } = await gradedCourse();
+      download(15, { "submissions (1).zip": await zip({ [onCanvas(2, "c.zip")]: await zip(code(undefined)) }) });
+      await update();
+      const readCluster = () => findClusters(readClass(dir))[0]!;
+      const colleague = share(dir);
+      await type(dir, "--cluster", readCluster().name, "--comment", "earlier");
+      await type(colleague, "--cluster", readCluster().name, "--comment", "later");
+      merge(dir, colleague, side);
 
-    await type(dir);
-    expect(readCluster().comment).toBe("later");
-  });
+      const { look } = await type(dir);
+      expect(readCluster().comment).toBe("earlier\n\nlater");
+      expect(look.map(({ reason }) => reason)).toContainEqual(expect.objectContaining({ code: "comments-met" }));
+    },
+  );
 
   test("work from a download that forget has emptied is listed if collected.json loses it", async () => {
     const { dir, download, downloads } = await gradedCourse();

@@ -6,10 +6,19 @@
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ClassFolder, classFolder, type Gradebook, lockClass, type Result, Results } from "@workbook/classroom";
+import {
+  type ClassFolder,
+  classFolder,
+  type Gradebook,
+  lockClass,
+  type Result,
+  Results,
+  readClass,
+} from "@workbook/classroom";
 import { root } from "@workbook/course/internal/installation";
 import { createTempFolder, isUnix, newClass, waitUntil, writeFiles } from "@workbook/test-kit";
 import { beforeAll, describe, expect, it, vi } from "vitest";
+import { listFailureComments } from "../../classroom/src/records/comments.ts";
 import { code, course, gradebook, onCanvas, zip } from "./class-course.ts";
 import { inThisProcess } from "./command.ts";
 
@@ -52,7 +61,7 @@ describe("--points", () => {
     expect(bookOf(folder)).toEqual(published);
   });
 
-  it.each(["16", "16/20", "80%", "80"])("takes %s as 16 of 20 points", async (points) => {
+  it.each(["16", "16/20", "80%"])("takes %s as 16 of 20 points", async (points) => {
     const folder = copied();
     await inThisProcess("class", folder.dir, "--worth", "20");
     await give(folder, "--points", points, "--reason", "ill");
@@ -88,7 +97,7 @@ describe("--points", () => {
     [["--points", "most", "--reason", "ill"], '"most" is invalid: write points as in 100/100'],
     [
       ["--points", "101", "--reason", "ill"],
-      '"101" is invalid: 101 is above the maximum; if you mean that, write 101/100 or 101%',
+      '"101" is invalid: 101 is above the maximum of 100. For extra credit, write 101/100',
     ],
     [["--points", "80", "--reason", " "], "--points needs --student NAME and --reason"],
   ])("%j is answered with a sentence, and nothing is written", async (words, sentence) => {
@@ -152,15 +161,15 @@ it("a comment on a cluster is taken back by an empty string, not by a forgotten 
   await update();
   const [, name = ""] = /<section id="(\w+)">/.exec(readText("report/index.html")) ?? [];
   const say = (...words: string[]) => inThisProcess("class", dir, "--cluster", name, ...words);
-  const { comments } = classFolder(dir);
+  const readTexts = () => listFailureComments(readClass(dir).comments);
 
   expect((await say("--comment", "Think.")).out).toContain("comment saved for 1 student\n");
   expect(await say()).toMatchObject({ code: 1, err: expect.stringContaining("--cluster needs --comment TEXT") });
-  expect(read(comments)).toEqual({ [name]: "Think." });
+  expect(readTexts()).toEqual({ [name]: "Think." });
   expect((await say("--comment", "")).out).toContain(
     'comment removed for 1 student\nremoved the earlier comment: "Think."\n',
   );
-  expect(read(comments)).toEqual({});
+  expect(readTexts()).toEqual({});
 });
 
 it.runIf(isUnix)("terminal control characters in file names are escaped (needs Unix)", async () => {

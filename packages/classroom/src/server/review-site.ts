@@ -111,7 +111,9 @@ export class ReviewSite {
     if (folder === "uploads") {
       const upload = readFilesState(this.dir).uploads.find(({ file }) => locateUpload(this.dir, file) === path);
       // The link is from an earlier state of the first page, which now says that the files have to be written.
-      if (!upload) return void response.writeHead(302, { location: `${this.base}index.html?outdated#files` }).end();
+      const isOutdated = !upload && /^[\w/-]+\.(csv|zip)$/.test(path);
+      if (isOutdated) return void response.writeHead(302, { location: `${this.base}index.html?outdated#files` }).end();
+      if (!upload) throw new HttpError(404, "The report has no such file.");
 
       response.setHeader("content-disposition", "attachment");
       return send(response, 200, "application/octet-stream", readFileSync(upload.file));

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { classFolder, lockClass } from "@workbook/classroom";
 import { classWithBugs, markup } from "@workbook/classroom/internal/test/class-with-bugs";
@@ -121,7 +122,7 @@ it("an earlier comment is found by a few letters, and a comment can be edited an
   await save(page, "never run");
 
   await page.locator(".code").getByRole("button", { name: "Edit" }).click();
-  await page.getByRole("textbox").fill("a brace");
+  await page.locator("textarea").fill("a brace");
   await save(page, "shop.ts:70");
   expect(await readPage("students/dan.html")).not.toContain("never run");
 
@@ -158,6 +159,75 @@ it.each([
   expect(await readPage("students/cyd.html")).not.toContain(shown);
 });
 
+it("a comment with points is reused with them, and the page adds them up without squeezing the run", async () => {
+  const page = await open("instructor/ann.html");
+  const measureRun = async () => (await page.locator(".run:visible").boundingBox())?.height ?? 0;
+  const height = await measureRun();
+  for (const text of ["One", "Two", "Three", "Four", "Five"]) {
+    await press(page, "c");
+    await page.keyboard.type(`${text} more`);
+    await page.getByLabel("Points").fill("+0.5");
+    await save(page, `${text} more`);
+  }
+  expect(await readText(page, ".sum td")).toMatch(/(,\+0\.5){5},[\d.]+ of 20$/);
+  expect(await measureRun()).toBeGreaterThanOrEqual(Math.min(height, 250));
+  expect(await findA11yViolations(page)).toEqual([]);
+
+  await page.goto(locate("instructor/cyd.html"));
+  await press(page, "c");
+  await page.locator(".suggestions button").first().waitFor();
+  expect(await page.locator(".suggestions button").first().textContent()).toBe("+0.5One more1 student");
+  await press(page, "ArrowDown", "Enter");
+  await save(page, "+0.5 One more");
+});
+
+it("a form that is opened right after a save has the saved value", async () => {
+  const page = await open("instructor/dan.html");
+  await page.route("**/dan.html", async (route) =>
+    route.fulfill({ response: await setTimeout(500, await route.fetch()) }),
+  );
+  await press(page, "g");
+  await page.getByLabel("Points").fill("12");
+  await page.getByLabel("Reason").fill("We met");
+  await press(page, "Control+Enter");
+  await page.locator("#status b", { hasText: "Saved" }).waitFor();
+
+  await press(page, "g");
+  await page.getByRole("button", { name: "Use the grader's score" }).click();
+  await page.locator(".editor").waitFor({ state: "detached" });
+});
+
+it("discarding a draft that was refused clears the status", async () => {
+  const page = await open("instructor/dan.html");
+  await press(page, "g");
+  await page.getByLabel("Points").fill("22");
+  await page.getByLabel("Reason").fill("A bonus");
+  await press(page, "Control+Enter");
+  await page.getByText("For extra credit, write 22/20").waitFor();
+
+  await page.getByRole("button", { name: "Discard" }).click();
+  expect((await readText(page, "#status")).trim()).toBe("");
+});
+
+it("a tab that has to reload after a save keeps its message", async () => {
+  const page = await open("instructor/bob.html");
+  // As after a resubmission, the server's page now has other parts than this one.
+  await page
+    .locator(".code")
+    .first()
+    .evaluate((code) => code.setAttribute("data-hash", "earlier"));
+  await press(page, "e");
+  await page.getByLabel("Due").fill("2020-02-01");
+  await Promise.all([page.waitForEvent("load"), press(page, "Control+Enter")]);
+  expect(await readText(page, "#status")).toContain("Saved extension for Bob");
+});
+
+it("a link to a file that is out of date leads to the button that writes it", async () => {
+  const page = await open("uploads/canvas-gradebook.csv");
+  expect(await readText(page, "#status")).toBe("Not downloaded. That file was out of date.");
+  expect(await page.getByRole("button", { name: "Write the files" }).count()).toBe(1);
+});
+
 it("an entry of the list is accepted, and put back", async () => {
   const page = await open("instructor/dan.html");
   await press(page, "o");
@@ -183,13 +253,17 @@ it("R leads through the students who haven't been reviewed", async () => {
 
 it("of two tabs, the second to save sees both versions, and neither draft is lost", async () => {
   const first = await open("instructor/bob.html");
+  await press(first, "c");
+  await first.keyboard.type("Good.");
+  await save(first, "Good.");
+
   const second = await open("instructor/bob.html");
   for (const [page, text] of [
     [first, "Well done."],
     [second, "Very tidy."],
   ] as const) {
-    await press(page, "c");
-    await page.keyboard.type(text);
+    await page.locator(".gathered").getByRole("button", { name: "Edit" }).click();
+    await page.locator("textarea").fill(text);
     await waitForDraft("bob", text);
   }
   await save(first, "Well done.");
@@ -214,7 +288,7 @@ it("a draft that can't be written survives a reload, and reaches the disk later"
   await page.getByText("isn't on disk yet").waitFor();
 
   await page.reload();
-  expect(await page.getByRole("textbox").inputValue()).toBe("Keep this.");
+  expect(await page.locator("textarea").inputValue()).toBe("Keep this.");
   rmSync(obstacle, { recursive: true });
   await waitForDraft("cyd", "Keep this.");
   await page.getByText("isn't on disk yet").waitFor({ state: "detached" });
@@ -246,7 +320,7 @@ it("after a kill during a save, the page doesn't say Saved, and the draft is the
   const [moved] = await Promise.all([context.waitForEvent("page"), page.getByLabel("paste its link").fill(link.href)]);
   await waitForDraft("eve", "Please see me.");
   await moved.getByRole("button", { name: "Draft:" }).click();
-  expect(await moved.getByRole("textbox").inputValue()).toBe("Please see me.");
+  expect(await moved.locator("textarea").inputValue()).toBe("Please see me.");
   await save(moved, "Please see me.");
   await waitUntil("the draft to go", () => !existsSync(join(folder.drafts, "eve.json")));
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
