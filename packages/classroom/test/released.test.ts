@@ -11,10 +11,14 @@ import { findClusters } from "../src/failures/clusters.ts";
 import { scoreResult } from "../src/grade/make-gradebook.ts";
 import { ClassToGrade, classFolder, exportClass, lookAt, readClass } from "../src/index.ts";
 import { planRedo } from "../src/merges/redo-decisions.ts";
+import { readCommentLog } from "../src/records/comment-log.ts";
+import { migrateComments } from "../src/records/comments.ts";
+import { readNotes } from "../src/records/notes.ts";
 import second from "./released/class-8f353e49.json" with { type: "json" };
 import third from "./released/class-60a6575e.json" with { type: "json" };
 import fifth from "./released/class-95ba47a4.json" with { type: "json" };
 import fourth from "./released/class-3633e849.json" with { type: "json" };
+import eighth from "./released/class-13672ba3.json" with { type: "json" };
 import first from "./released/class-af90f07.json" with { type: "json" };
 import sixth from "./released/class-d039a87b.json" with { type: "json" };
 import seventh from "./released/class-f7026681.json" with { type: "json" };
@@ -96,6 +100,32 @@ it.each(classes)("a class that was graded with $release still opens", ({ files, 
   exportClass(dir, ["grades"]);
   expect(readFileSync(join(dir, "exports", "grades.csv"), "utf8").split("\n").length).toBeGreaterThan(3);
 });
+
+it.each([...classes, { release: "13672ba3", files: eighth }])(
+  "the comments of $release move into the log",
+  ({ release, files }) => {
+    writeFiles(dir, { "comments.json": '{"5d0abd58": "On a failure"}', ...files });
+    const folder = classFolder(dir);
+    const observe = () => {
+      const { gradebook, comments } = readClass(dir);
+      return { grades: gradebook.grades, texts: [...comments.values()].map(({ text }) => text).sort() };
+    };
+    const noted = readNotes(folder).flatMap(({ comment }) => comment ?? []);
+    const before = observe();
+
+    migrateComments(folder);
+    expect(observe()).toEqual(before);
+    expect(before.texts).toEqual(expect.arrayContaining(noted));
+
+    const isLocked = "grader.json" in files;
+    expect(
+      readCommentLog(folder)
+        .map(({ text }) => text)
+        .sort(),
+      release,
+    ).toEqual(isLocked ? [] : before.texts);
+  },
+);
 
 it("a class of d039a87b lists only the student whose edition differed", () => {
   writeFiles(dir, sixth);

@@ -67,7 +67,7 @@ function renderCommentRow(comment: Comment, standing: Standing, view: View): Htm
 function renderText({ text, points, hasLapsed }: Comment, { task, grade, gap }: Standing, view: View): Html {
   const amount = formatCommentPoints(points, worthOf(view.report.data, task));
   const isCounted = !hasLapsed && !gap && !grade?.override;
-  return renderComment(text, amount && html`<b class="points">${amount}${!isCounted && ", not counted"}</b> `);
+  return renderComment(text, amount && html`<b>${amount}${!isCounted && ", not counted"}</b> `);
 }
 
 function renderEditButton(comment: Comment, standing: Standing, view: View): Html | false {
