@@ -2,6 +2,7 @@
  * Stores the comments on lines, on whole submissions and on failures. Each comment is a multi-value register: if two
  * copies of a class edit it without knowing of each other, it has both texts until the next edit.
  */
+import { existsSync } from "node:fs";
 import { userInfo } from "node:os";
 import { type ClassFolder, grouped, unique } from "@workbook/intake/internal";
 import { describeOtherGrader } from "../grade/grader-lock.ts";
@@ -42,10 +43,12 @@ function toRegister(entries: readonly CommentEntry[]) {
   };
 }
 
-function listUnimported(folder: ClassFolder, logged: readonly CommentEntry[]): CommentEntry[] {
+function listUnimported(folder: ClassFolder, logged?: readonly CommentEntry[]): CommentEntry[] {
   const identify = ({ id, at, text }: CommentEntry) => `${id} ${at} ${text}`;
   const former = readFormerComments(folder);
-  const known = new Set(former.length > 0 ? logged.map(identify) : []);
+  if (former.length === 0) return [];
+
+  const known = new Set((logged ?? readCommentLog(folder)).map(identify));
   return former.filter((entry) => !known.has(identify(entry)));
 }
 
@@ -55,15 +58,15 @@ export function addComments(folder: ClassFolder, entries: readonly CommentEntry[
   if (obstacle)
     throw new Error(`the comment wasn't saved, because the class's own version couldn't read it: ${obstacle}`);
 
-  appendToLog(folder.comments, ...listUnimported(folder, readCommentLog(folder)), ...entries);
+  appendToLog(folder.comments, ...listUnimported(folder), ...entries);
   removeFormerComments(folder);
 }
 
 /** Moves an earlier version's comments into the log. Call this only after a change has succeeded. */
 export function migrateComments(folder: ClassFolder): void {
-  const logged = readCommentLog(folder);
-  const unimported = listUnimported(folder, logged);
-  if (logged.length + unimported.length === 0 || findObstacle(folder)) return;
+  const unimported = listUnimported(folder);
+  const hasComments = unimported.length > 0 || existsSync(folder.comments);
+  if (!hasComments || findObstacle(folder)) return;
 
   if (unimported.length > 0) appendToLog(folder.comments, ...unimported);
   removeFormerComments(folder);

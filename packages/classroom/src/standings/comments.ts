@@ -1,5 +1,5 @@
 /** Finds the comments on a student's submission and on its lines, and whether their points count. */
-import { unique } from "@workbook/intake/internal";
+import { memoize, unique } from "@workbook/intake/internal";
 import type { Grade } from "../grade/gradebook.ts";
 import { resultKey, sha256 } from "../grade/results.ts";
 import type { Lines } from "../records/comment-log.ts";
@@ -41,12 +41,13 @@ export function listRegisters(data: ClassData, student: string, task: string): R
 
 /** Lists the comments on the submission, oldest first, and then those on lines. Some may reach nobody. */
 export function listComments(data: ClassData, student: string, task: string): Comment[] {
+  const counts = memoize((hash: string) => isGraded(hash, data.gradeOf(student, task), data));
   const comments = listRegisters(data, student, task).flatMap(({ first, text, points, rivals }): Comment | [] => {
     if (text === "") return [];
 
     const lines = "hash" in first ? toLines(first) : undefined;
     const audience = findAudience(data, student, task, lines?.hash);
-    const hasLapsed = !!lines && (audience.kind === "nobody" || !isGraded(lines, data.gradeOf(student, task), data));
+    const hasLapsed = !!lines && (audience.kind === "nobody" || !counts(lines.hash));
     return { id: first.id, text, points, rivals, lines, audience, hasLapsed };
   });
 
@@ -57,7 +58,7 @@ export function listComments(data: ClassData, student: string, task: string): Co
 
 export const toLines = ({ hash, file, from, to, quote }: Lines): Lines => ({ hash, file, from, to, quote });
 
-function isGraded({ hash }: Lines, grade: Grade | undefined, { gradebook }: ClassData): boolean {
+function isGraded(hash: string, grade: Grade | undefined, { gradebook }: ClassData): boolean {
   return !!grade && gradebook.grader.split(" ").some((grader) => resultKey(grade.task, hash, grader) === grade.key);
 }
 

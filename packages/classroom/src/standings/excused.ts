@@ -43,7 +43,10 @@ function readExcuses(path: string, settings: ClassSettings, students: readonly S
     const table = readDownloaded(path);
     const choices = new Map(listConfiguredColumns(settings));
     const columns = [...chooseColumns(path, Object.keys(settings.tasks), findAssignmentColumns(table, form), choices)];
-    const rows = [...matchStudents(table, students, (row) => parsePerson(row, table.header, form))];
+
+    // Matching the rows is slow, and most tables excuse nobody.
+    const hasExcuse = table.rows.some((row) => row.some((cell) => excusedMark.test(cell.trim())));
+    const rows = hasExcuse ? [...matchStudents(table, students, (row) => parsePerson(row, table.header, form))] : [];
 
     const cells = rows.flatMap(([row, student]) =>
       columns.map(([task, { index }]) => ({ student, task, mark: row[index]?.trim() ?? "" })),

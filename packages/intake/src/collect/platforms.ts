@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { formatSize } from "@workbook/harness/json-file";
 import { DEFAULT_SCHEMA, loadAll, Type } from "js-yaml";
 import * as z from "zod";
+import { memoize } from "../lists.ts";
 import { parseDateTime } from "../read/date-time.ts";
 import { diskPath } from "../read/path-encoding.ts";
 import { downloadLimits } from "./limits.ts";
@@ -140,11 +141,14 @@ export function parseUploadName(name: string): UploadName {
   return { who: name, upload: name, isDownload: false, isLate: false };
 }
 
+/** Each save in a review asks about every source in the class. */
+const maxCachedSources = 50_000;
+
 /** Finds the upload's name in a submission's `source`, which lists further loose files after a comma. */
-export function findUpload(source: string): UploadName | undefined {
+export const findUpload = memoize((source: string): UploadName | undefined => {
   const names = source.replace(/(?<=\.\w+), [^/]*$/, "").split(/[/\\]/);
   return names.map(parseUploadName).findLast(({ isDownload }) => isDownload);
-}
+}, maxCachedSources);
 
 function parseUploadTime(parts: Readonly<Record<string, string>>): string | undefined {
   const { date, time, day, hour, minute, half } = parts;

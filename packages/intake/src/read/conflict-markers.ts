@@ -10,7 +10,7 @@ const restoredFiles = new Set(["gradebook.json", "published.json", "collected.js
 /** Returns `undefined` if the text has no conflict markers. */
 export function describeConflict(file: string, text: string): string | undefined {
   // The flag `m` would also end a line at U+2028, which Git doesn't, and which JSON leaves unescaped.
-  const index = text.search(/(?<=^|\n)(<{7}|>{7})( |\r?\n|$)/);
+  const index = `\n${text}`.search(/\n(<{7}|>{7})( |\r?\n|$)/);
   if (index < 0) return undefined;
 
   const line = text.slice(0, index).split("\n").length;
