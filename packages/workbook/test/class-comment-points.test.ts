@@ -182,6 +182,31 @@ test("a comment that no archive can take is listed", async () => {
   expect(graded).toMatchObject({ personal: [{ student: "503", cause: "no-upload" }] });
 });
 
+test("a comment on withdrawn work is listed, and goes when the work's author is forgotten", async () => {
+  const { dir, downloads, download, read } = await gradedClass();
+  download(13, { "mail.zip": await zip(code(70)) });
+  await type(dir, join(downloads, "mail.zip"), "--student", "501");
+  await click({ dir }, onLines(dir, "501", "-2"));
+  const withdrawn = await type(dir, "--student", "501", "--withdraw");
+
+  expect(withdrawn.points()[0]).toBe(20);
+  expect(withdrawn.reasons()[0]).toContainEqual({ code: "comment-unread", text: "Cancel the timer" });
+  expect(read("report/students/501.html")).not.toMatch(/Cancel the timer|earns 70/);
+
+  await type(dir, join(downloads, "mail.zip"), "--student", "503");
+  await inThisProcess("forget", dir, "503", "--yes");
+  expect(read("line-comments.jsonl")).not.toContain("earns 70");
+});
+
+test("one student's extension says in the browser that it conceals everybody's hidden requirements", async () => {
+  const { dir, read } = await gradedClass();
+  const file = `results/${readClass(dir).gradeOf("501", first)?.key}.json`;
+  writeFileSync(join(dir, file), read(file).replace('"public"', '"hidden"'));
+
+  const notices = await decide(dir, { kind: "due", student: "502", task: first, due: "2099-01-01" });
+  expect(notices).toContainEqual({ code: "concealed", task: first, until: expect.stringMatching(/^2099-01-01T23:59/) });
+});
+
 test("the browser's notices have times in the class's zone, and no options", async () => {
   const { dir } = await gradedClass();
   const extension = { kind: "due", student: "501", task: first } as const;

@@ -1,4 +1,4 @@
-/** Lists the comments that need the instructor: those that met in a merge, and those whose points have lapsed. */
+/** Lists the comments that need the instructor: those that met in a merge, reach nobody, or whose points have lapsed. */
 import { listStrandedComments } from "../failures/regraded-comments.ts";
 import { formatCommentPoints } from "../grade/typed-points.ts";
 import type { Reason } from "../reasons/reasons.ts";
@@ -9,9 +9,10 @@ import type { ClassData } from "../standings/graded-class.ts";
 export function checkComments(data: ClassData): { student: string; task: string; reason: Reason }[] {
   return data.gradebook.grades.flatMap(({ student, task, worth, override }) =>
     listComments(data, student, task).flatMap(({ text, points, rivals, audience, hasLapsed }) => {
+      if (audience.kind === "nobody") return { student, task, reason: { code: "comment-unread", text } as const };
+
       const reasons: Reason[] = [];
-      if (rivals.length > 0 && audience.kind !== "nobody")
-        reasons.push({ code: "comments-met", versions: toVersions(rivals, worth) });
+      if (rivals.length > 0) reasons.push({ code: "comments-met", versions: toVersions(rivals, worth) });
       if (hasLapsed && points !== 0 && !override)
         reasons.push({ code: "points-lapsed", text, points: formatCommentPoints(points, worth) });
       return reasons.map((reason) => ({ student, task, reason }));

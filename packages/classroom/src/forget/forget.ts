@@ -61,7 +61,7 @@ export interface Forgetting {
 export function forgetStudent(root: string, dir: string, student: string): Forgetting[] {
   const folder = classFolder(dir);
   const everyone = readEveryone(folder);
-  const isOther = (row: object) => !("student" in row) || row.student !== student;
+  const isOther = (row: { readonly student: string }) => row.student !== student;
 
   const gradebook = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema) : undefined;
   const collection = readCollection(folder);
@@ -85,7 +85,7 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
     plan(folder.collected, "what was collected", (file) => writeData(file, { ...collection, submissions, inactive })),
     planLog(folder.overrides, "manual grades", readOverrides(folder.overrides).filter(isOther)),
     planLog(folder.decisions, "decisions", readDecisions(folder).filter(isOther)),
-    planLog(folder.comments, "comments", readCommentLog(folder).filter(isOther)),
+    planLog(folder.comments, "comments", listOthersComments(folder, student, collected)),
     planLog(folder.reviewed, "marks as reviewed", readMarks(folder).filter(isOther)),
     ...listDrafts(folder, (id) => id === student).map((file) => plan(file, "drafts of comments")),
     plan(folder.notes, "notes", () => removeNotes(folder, (id) => id === student)),
@@ -99,6 +99,16 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
     planUnusedResults(root, folder, student),
     planDerivedFiles(folder),
   ].flat();
+}
+
+/** A comment also goes if it quotes the student's work, which was once attributed to a classmate by mistake. */
+function listOthersComments(folder: ClassFolder, student: string, collected: readonly CollectedSubmission[]) {
+  const works = new Set(collected.flatMap(listAttempts).map((attempt) => `${attempt.student} ${attempt.hash}`));
+  return readCommentLog(folder).filter((entry) => {
+    const quotesThem =
+      "hash" in entry && works.has(`${student} ${entry.hash}`) && !works.has(`${entry.student} ${entry.hash}`);
+    return !("student" in entry) || (entry.student !== student && !quotesThem);
+  });
 }
 
 /** Includes what an interrupted write has left. */

@@ -141,6 +141,10 @@ const texts = {
     `versions of one comment${cluster ? ` on failure group ${cluster}` : ""} met in a Git merge: ${versions.map((version) => describeVersion(version, wording)).join(", then ")}`,
     "the page has each text, and only the later points count; edit the comment to settle it",
   ],
+  "comment-unread": ({ text }: { text: string }) => [
+    `your comment "${text}" reaches nobody and counts for nothing, because its code is no longer this student's`,
+    "if the work is another student's, comment on it there",
+  ],
   "points-lapsed": ({ text, points }: Pick<CommentVersion, "text" | "points">) => [
     `${points} for "${text}" no longer counts, because it's about an attempt that doesn't`,
     "if it still applies, comment on the attempt that counts",
