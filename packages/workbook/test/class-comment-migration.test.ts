@@ -65,11 +65,12 @@ test("a command moves all comments into the log, once, and marks the class so th
 });
 
 test.for([
-  ["class", "--dry-run"],
-  ["class", "--dry-run", "--student", "501", "--comment", "New"],
-  ["class", "--student", "501", "--comment", "New", "--jobs", "0"],
-  ["forget", "501"],
-])("%s %s %s migrates nothing", async ([command = "", ...args]) => {
+  "class --dry-run",
+  "class --dry-run --student 501 --comment New",
+  "class --student 501 --comment New --jobs 0",
+  "forget 501",
+])("%s migrates nothing", async (line) => {
+  const [command = "", ...args] = line.split(" ");
   const { dir } = await formerClass();
   const before = listRecords(dir);
   await inThisProcess(command, dir, ...args);
