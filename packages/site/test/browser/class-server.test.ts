@@ -170,7 +170,7 @@ it("a comment with points is reused with them, and the page adds them up without
     await save(page, `${text} more`);
   }
   expect(await readText(page, ".sum td")).toMatch(/(,\+0\.5){5},[\d.]+ of 20$/);
-  expect(await measureRun()).toBeGreaterThanOrEqual(Math.min(height, 250));
+  expect(await measureRun()).toBeGreaterThan(0.9 * height);
   expect(await findA11yViolations(page)).toEqual([]);
 
   await page.goto(locate("instructor/cyd.html"));
