@@ -35,8 +35,10 @@ function onLines(dir: string, student: string, points: string): Decision {
   return { kind: "line-comment", student, task: first, id: "timer", text: "Cancel the timer", points, place };
 }
 
-const sumOf = (page: string) =>
-  [.../<table class="sum".*?<\/table>/s.exec(page)![0].matchAll(/>([^<>\n]+)</g)].map(([, text]) => text);
+function readSum(page: string): string[][] {
+  const [table = ""] = /<table class="sum".*?<\/table>/s.exec(page) ?? [];
+  return [...table.matchAll(/<th scope="row">(.*?)<\/th><td>(.*?)<\/td>/g)].map((row) => row.slice(1));
+}
 
 test("lateness scales only the grader's points, and the student's page adds it all up", async () => {
   const { dir, adjust, read } = await gradedClass();
@@ -44,9 +46,12 @@ test("lateness scales only the grader's points, and the student's page adds it a
   const graded = await adjust("502", "+1.5", "A good oral check");
 
   expect(graded.points()).toEqual([20, 7.5, 0]);
-  expect(sumOf(read("report/students/502.html"))).toEqual([
-    ...["The grader", "10", "2 days late", "−2"],
-    ...["A good oral check", "+1.5", "Cancel the timer", "−2", "Grade", "7.5 of 20"],
+  expect(readSum(read("report/students/502.html"))).toEqual([
+    ["The grader", "10"],
+    ["2 days late", "−2"],
+    ["A good oral check", "+1.5"],
+    ["Cancel the timer", "−2"],
+    ["Grade", "7.5 of 20"],
   ]);
   expect(read("exports/canvas-gradebook.csv")).toMatch(/Ek, Bo.*,7\.5/);
 });
