@@ -10,7 +10,6 @@ import { EventEmitter } from "node:events";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { workFolder } from "@workbook/compiler/target";
 import { root } from "@workbook/course/internal/installation";
 import { type RequirementRecord, readMutants, reportSchema } from "@workbook/grading";
 import { createTempFolder, waitUntil } from "@workbook/test-kit";
@@ -253,8 +252,9 @@ it("the failing run of step 1 is known before a hidden result, and printed once 
 });
 
 describe("stopping a grade of the learner's own code", () => {
-  const ownFolder = workFolder(root, warmUp);
-  const backup = join(scratch, "backup");
+  // Tests in other processes share the usual home, and expect a learner who hasn't started.
+  const home = join(scratch, "home");
+  const ownFolder = join(home, "exercises", warmUp, "src");
   const page = join(stateDir, "run-00.html");
   const run = async (...words: string[]) => (await inThisProcess(...words)).out;
   const readStored = () => JSON.parse(readFileSync(join(stateDir, "progress.json"), "utf8")).exercises[warmUp];
@@ -270,10 +270,11 @@ describe("stopping a grade of the learner's own code", () => {
 
   beforeEach(() => {
     clearState();
-    cpSync(ownFolder, backup, { recursive: true });
+    cpSync(process.env["WORKBOOK_TEST_HOME"]!, home, { recursive: true });
+    vi.stubEnv("WORKBOOK_TEST_HOME", home);
     write("forgets-what-it-shipped", 0, ownFolder);
   });
-  afterEach(() => cpSync(backup, ownFolder, { recursive: true }));
+  afterEach(() => vi.unstubAllEnvs());
 
   it.each([
     { mode: "a grade", options: [] },
