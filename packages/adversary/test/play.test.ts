@@ -44,7 +44,7 @@ describe("a position", () => {
       { kind: "deliver", message: 1 },
     ]);
     const trace = resumed.run.trace();
-    expect(toText(trace)).toMatch(/‖ .*p1 pauses.*» .*p1 resumes/s);
+    expect(toText(trace)).toMatch(/p1 pauses.*p1 resumes/s);
     expect(toSvg(trace)).toMatch(/class="pause".*class="resume"/s);
   });
 

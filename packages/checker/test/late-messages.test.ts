@@ -72,10 +72,10 @@ test("the report shows a late message arriving, and its token replays", async ()
         server       client
       0 │            ├  The client starts and sends “order a” to the server. The server starts.
       1 │┄ order a ┄┄┤  The network duplicates “order a” from the client to the server.
-      2 ▲◄ order a ──┤  The server receives “order a” from the client and reports “a”.  · seen: +a
+      2 │◄ order a ──┤  The server receives “order a” from the client and reports “a”.  · seen: +a
       3 ╳            │  The server crashes.
-      4 ┬            │  The server restarts.  · seen: −a
-     ✗5 ▲◄ order a ──┤  The server receives “order a” from the client again and reports “a”.  · seen: +a
+      4 ├            │  The server restarts.  · seen: −a
+     ✗5 │◄ order a ──┤  The server receives “order a” from the client again and reports “a”.  · seen: +a
         server       client
 
     ✗ "ships once" is violated: server emitted "a", server emitted "a"

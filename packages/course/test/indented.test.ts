@@ -16,3 +16,22 @@ it("wraps prose, but never the command at its end", () => {
     'npm run class -- "../DS, fall" --keep-grades',
   ]);
 });
+
+it("keeps a labeled text in its column, and a command on the label's line", () => {
+  const { columns } = process.stdout;
+  onTestFinished(() => void Object.assign(process.stdout, { columns }));
+  process.stdout.columns = 40;
+
+  const lines = [
+    "hint:     Which node is waiting, and who could wake it?",
+    "or:       npm run hint -- 01 voters  # if it commits",
+    "replay:   npm run replay -- 01 repeated-vote",
+  ];
+  expect(indented(lines.join("\n"), 2).split("\n")).toEqual([
+    "  hint:     Which node is waiting, and",
+    "            who could wake it?",
+    "  or:       npm run hint -- 01 voters",
+    "            # if it commits",
+    "  replay:   npm run replay -- 01 repeated-vote",
+  ]);
+});

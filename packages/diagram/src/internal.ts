@@ -2,7 +2,7 @@
 
 export { describeValue } from "./analysis/changes.ts";
 export { parseFields } from "./analysis/fields.ts";
-export { listCitedRows } from "./analysis/opening-rows.ts";
+export { listCitedRows, listOpeningRows } from "./analysis/opening-rows.ts";
 export { describeMisbehavior, findClassName } from "./analysis/roles.ts";
 export { layOutForReader } from "./analysis/slice.ts";
 export { listTableVersions } from "./analysis/tables.ts";
@@ -14,7 +14,7 @@ export { buildRows, type PlacedMark } from "./layout/rows.ts";
 export { escapeHtml, printable, shortenNames } from "./strings/printable.ts";
 export { plotRun } from "./svg/plot.ts";
 export { drawCall } from "./text/call-text.ts";
-export { CodeFrames } from "./text/code-frames.ts";
+export { drawInOrder } from "./text/code-listing.ts";
 export { layOutForText } from "./text/text.ts";
 export { describeEvidence } from "./words/evidence.ts";
 export { describeSetup } from "./words/setup.ts";

@@ -29,11 +29,29 @@ it.each([
     expect(lines.length).toBeLessThanOrEqual(height);
     expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(width);
     expect(events).toEqual(allEvents.filter((number) => events.includes(number)));
-    expect(Number(/Not shown: (\d+)/.exec(lines.join("\n"))?.[1] ?? 0)).toBe(allEvents.length - events.length);
+    expect(Number(/Not shown: (\d+)/.exec(lines.join("\n"))?.[1] ?? 0), lines.join("\n")).toBe(
+      allEvents.length - events.length,
+    );
 
-    // The start, the nodes that wait and the count of hidden events may take a line each.
+    // The start may take a line too. The names and the remarks take what they need, and so does the violation.
     const marked = run.listMarkedEvents();
-    if (marked.length + 3 <= height) expect(events).toEqual(expect.arrayContaining(marked));
+    const text = lines.join("\n");
+    const [violation = ""] = new RegExp(`^ *[•✗]?${marked[0]} .*(\\n +[│┊║].*)*`, "m").exec(text) ?? [];
+    const aroundCount = lines.filter((line) => !/^ *([•✗]?\d+ |[│┊║])/.test(line)).length;
+    const neededCount = marked.length + violation.split("\n").length + aroundCount;
+    if (neededCount <= height) expect(events, text).toEqual(expect.arrayContaining(marked));
+  }
+});
+
+it("the violation's sentence is whole at any height", () => {
+  for (const trace of lessonRuns.filter(({ violation }) => violation)) {
+    const run = new CompactRun(trace);
+    for (const height of [1, 6, 12]) {
+      const text = run.drawEvents(60, height).lines.join("\n");
+      const [event = ""] = /^ *✗.*(\n +[│┊║].*)*/m.exec(text) ?? [];
+      const [sentence] = event.split("·");
+      expect(sentence).toMatch(/\.[\s│┊║]*$/);
+    }
   }
 });
 
@@ -74,10 +92,10 @@ function createRun(at?: number): Trace {
 
 it("an arrow and its sentence share a line", () => {
   expect(new CompactRun(createRun()).draw(80, 10).lines.join("\n")).toMatchInlineSnapshot(`
-    "    client   server
+    "    client   server  ■ forced to disk
       0 ├        │  The client sends “put”.
       1 ├─ put ─►■  The server sends “ok” and forces “value”.
-     ✗2 ◊        │  The client's “retry” timer fires early."
+     ✗2 ├        │  The client's “retry” timer fires early."
   `);
 });
 

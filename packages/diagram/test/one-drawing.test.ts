@@ -12,7 +12,7 @@ import { lessonRuns } from "./support/lesson-runs.ts";
 import { deliver, record } from "./support/record.ts";
 import { parseXml } from "./support/xml.ts";
 
-const listEvents = (text: string) => [...text.matchAll(/^ *[•✗]?(\d+)[ ▶]/gm)].map(([, number]) => Number(number));
+const listEvents = (text: string) => [...text.matchAll(/^ *[•✗]?(\d+) /gm)].map(([, number]) => Number(number));
 const listSentences = (trace: Trace) => narrateRun(trace).rows.map(({ caption }) => caption);
 const arrange = (run: ReturnType<typeof narrateRun>, height: number) =>
   arrangeRun(run, { lanesWidth: 400, height, mayFold: true, measureLines: () => 1 });

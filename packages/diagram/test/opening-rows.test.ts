@@ -1,8 +1,9 @@
 /** Which events' lines a report shows, and what it says about a stuck node's timers. */
-import type { Choice, Context, Trace, TraceViolation } from "@workbook/harness";
-import { expect, it } from "vitest";
-import { listCitedRows } from "../src/analysis/opening-rows.ts";
+import type { Choice, Context, Trace, TraceStep, TraceViolation } from "@workbook/harness";
+import { describe, expect, it } from "vitest";
+import { listCitedRows, listOpeningRows } from "../src/analysis/opening-rows.ts";
 import { buildRows } from "../src/layout/rows.ts";
+import { drawInOrder } from "../src/text/code-listing.ts";
 import { CompactRun } from "../src/text/compact-run.ts";
 import { narrateRun } from "../src/view/narrated-run.ts";
 import { record } from "./support/record.ts";
@@ -22,7 +23,7 @@ function play(choices: readonly Choice[], details: Partial<TraceViolation>, onTi
 }
 
 /** Gives each step the lines with these numbers. */
-function withPaths(trace: Trace, paths: readonly number[][], source: readonly string[] = []): Trace {
+function withPaths(trace: Trace, paths: readonly (number[] | undefined)[], source: readonly string[] = []): Trace {
   const toLine = (line: number) => {
     const text = source[line - 1] ?? `line${line}();`;
     return { file: "node.ts", line, text, ran: !text.endsWith("{"), startsFunction: text.endsWith("{") };
@@ -72,28 +73,86 @@ it("changed lines choose no event, but are marked, and follow if only other even
   expect(narrateRun(trace)).toMatchObject({ openingRow: 5, furtherRows: [3, 2] });
 
   const code = [
-    "The lines with ▌ ran. You've changed those with +. The bug may be elsewhere.",
-    " 5+▌ line5(); event 5 node.ts",
-    " 4 ▌ line4(); event 3 node.ts",
-    " 3 ▌ line3(); event 2 node.ts",
+    "These lines ran in events 2, 3 and 5. You've changed those with +. The bug may be elsewhere.",
+    " 3 line3(); node.ts:3, event 2",
+    " 4 line4(); node.ts:4, event 3",
+    " 5+ line5(); node.ts:5, event 5",
   ];
-  const others = ["Also changed since step 4 passed, and run by other events:", " 2+▌ line2(); node.ts, event 1"];
+  const others = ["Also changed since step 4 passed, and run by other events:", " 2+ line2(); node.ts:2, event 1"];
   expect(drawCode(new CompactRun(trace), 30)).toEqual([...code, ...others]);
   expect(drawCode(new CompactRun(trace), 6), "they displace no event").toEqual(code);
 });
 
-it("each marked event keeps its first line, until the reader selects another", async () => {
-  const paths = [[1], [1], [2], [3, 13], [4, 14], [5], [5, 15, 25]];
-  const run = new CompactRun(withPaths(await playFiveEvents(), paths));
-  expect(drawCode(run, 5).slice(1)).toEqual([
-    " 5 ▌ line5(); event 5 (1 not shown) node.ts",
-    " 25 ▌ line25();",
-    " 4 ▌ line4(); event 3 (1 not shown) node.ts",
-    " 3 ▌ line3(); event 2 (1 not shown) node.ts",
-  ]);
+describe("a listing", () => {
+  const source = [
+    ...["constructor(ctx) {", "  this.count = 0;"],
+    ...["async onTimer() {", "  if (this.isDue()) return;", "  await this.retry();"],
+    ...["isDue() {", "  return this.count > 0;"],
+    ...["async retry() {", "  this.count += 1;"],
+  ];
 
-  run.moveSelection(-1);
-  expect(drawCode(run, 5)).toEqual(["The lines with ▌ ran.", " 5 ▌ line5(); event 4 node.ts"]);
+  /** Both events run the timer's handler, and take different branches. */
+  async function playBranches(details: Partial<TraceViolation> = {}): Promise<Trace> {
+    const paths = [[1, 2], [], [3, 4, 6, 7, 5, 8, 9], [3, 4, 6, 7]];
+    const trace = withPaths(await play([..."ab"].map(fire), details), paths, source);
+    const addOutcome = (step: TraceStep, index: number) =>
+      step.path?.map((line) => (line.line === 4 ? { ...line, outcomes: [index === 3] } : line));
+    return { ...trace, steps: trace.steps.map((step, index) => ({ ...step, path: addOutcome(step, index) })) };
+  }
+
+  it("has each function once, in source order, with both values of a condition, and no constructor", async () => {
+    expect(drawCode(new CompactRun(await playBranches()), 30)).toEqual([
+      "These lines ran in events 1 and 2. The bug may be elsewhere.",
+      " 3 async onTimer() { node.ts:3, events 1 and 2",
+      " 4 if (this.isDue()) return; ← false in event 1, true in 2",
+      " 5 await this.retry();",
+      " 6 isDue() { node.ts:6, events 1 and 2",
+      " 7 return this.count > 0;",
+      " 8 async retry() { node.ts:8, event 1",
+      " 9 this.count += 1;",
+    ]);
+  });
+
+  it("names the functions that don't fit, with their folder", async () => {
+    expect(drawCode(new CompactRun(await playBranches(), "exercises/00/src"), 4).slice(1)).toEqual([
+      " 3 async onTimer() { node.ts:3, events 1 and 2 (1 of 2 lines)",
+      " 4 if (this.isDue()) return; ← false in event 1, true in 2",
+      "Also ran: isDue (exercises/00/src/node.ts:6), retry (node.ts:8)",
+    ]);
+  });
+
+  it("has only the event that the reader selects, which shows a constructor if nothing else ran", async () => {
+    const run = new CompactRun(await playBranches());
+    run.moveSelection(-2);
+
+    expect(drawCode(run, 30).slice(1)).toEqual([" 1 constructor(ctx) { node.ts:1, event 0", " 2 this.count = 0;"]);
+    expect(run.drawEvents(100, 30).lines.join("\n").match(/•\d/g)).toEqual(["•0"]);
+  });
+
+  it("has a constructor after a restart, and one with a changed line", async () => {
+    const restarted = withPaths(await play([...restart, fire("b")], {}), [[], [], [], [1, 2], [6, 7]], source);
+    expect(drawCode(new CompactRun(restarted), 30)).toContain(" 2 this.count = 0;");
+
+    const changedCode = { lines: [{ file: "node.ts", line: 2, text: "this.count = 0;", steps: [0] }] };
+    const changed = withPaths(await play([fire("a")], { changedCode }), [[1, 2, 8, 9], [], [6, 7]], source);
+    expect(drawCode(new CompactRun(changed), 30)).toContain(" 2+ this.count = 0;");
+  });
+
+  it("in the order of one event repeats a function to which the event returns", async () => {
+    const trace = await playBranches();
+    const lines = drawInOrder(trace, buildRows(trace)[1]!, 100).slice(1);
+    expect(lines.map((line) => Number.parseInt(`${line}`, 10))).toEqual([3, 4, 6, 7, 3, 5, 8, 9]);
+  });
+});
+
+it.each([
+  ["marks the turn before a crash, and the restart", {}, [6, 3, 1]],
+  ["leaves the choice to a cited rule", { citedSteps: [7] }, [6, 5, 4]],
+])("a run with a fault %s", async (_, details, rows) => {
+  const trace = await play([fire("a"), ...restart, ...[..."bbb"].map(fire)], details);
+  const steps = trace.steps.map((step) => (step.node === "b" ? { ...step, effects: [] } : step));
+  const replayed = withPaths({ ...trace, steps }, [[1], [1], [2], undefined, [3], [4], [5], [6]]);
+  expect(listOpeningRows(replayed, buildRows(replayed))).toEqual(rows);
 });
 
 it.each([

@@ -109,7 +109,7 @@ describe("the widths of a diagram in text", () => {
 
     it("draws only the lanes with an event if they would be too close together", async () => {
       const text = toText(await runs.manyNodes(9));
-      expect(text).toMatch(/^ +coordinator +p1 +p8$/m);
+      expect(text).toMatch(/^ +coordinator +p1 +p8 +□ logged, not forced$/m);
       expect(text).toContain("├─ prepare ─►□");
     });
 
@@ -147,7 +147,7 @@ describe("the widths of a diagram in text", () => {
       });
       expect(seen.get("✗ p1 committed, p2 aborted")).toBe("violation");
       expect(seen.get("╳")).toBe("crash");
-      expect(seen.get("●")).toBe("commit");
+      expect(seen.get("■")).toBe("force");
       expect(seen.get("┊")).toBe("lane");
     });
   });

@@ -74,12 +74,12 @@ describe("a run that doesn't fit", () => {
   it("shows the cause and the fault, and folds the polling", () => {
     expect(toText(buried, { atMost: 12 })).toMatchInlineSnapshot(`
       "    worker           queue
-        1 ◊                │  The worker times out and sends “poll”.
+        1 ├                │  The worker times out and sends “poll”.
         2 ├───── poll ────►│  queue receives “poll” from the worker.
-       21 ◊                │  The worker times out and sends “trim upTo=9”.
-       22 ├─ trim upTo=9 ─►▲  queue reports “deleted”.
+       21 ├                │  The worker times out and sends “trim upTo=9”.
+       22 ├─ trim upTo=9 ─►│  queue reports “deleted”.
       •23 ╳                │  The worker crashes.
-       24 ┬                │  The worker restarts.
+       24 ├                │  The worker restarts.
       ✗64 ├───── poll ────►│  queue receives “poll” from the worker again.
           Not shown: 57 of 64 events."
     `);
@@ -99,12 +99,12 @@ describe("a run that doesn't fit", () => {
     const run = new QueueRun().loseJob().poll(1).trace();
     const looping = { ...run, violation: { ...run.violation!, loopFrom: 4 } };
     for (const text of [toText(looping, { atMost: 8 }), toText(looping, { atMost: 45 })])
-      expect(text).toMatch(/restarts\.\n +5 ↻.*\n +✗6 ↻.*\n +Events 5 to 6 repeat forever/);
+      expect(text).toMatch(/restarts\.\n +5 .*\n +✗6 .*\n +Events 5 to 6 repeat forever/);
   });
 
   it("keeps the turn of a loop, although it repeats the polling before it", () => {
     const looping = { ...buried, violation: { ...buried.violation!, loopFrom: 62 } };
-    expect(toText(looping, { atMost: 12 })).toMatch(/ 63 ↻.*\n✗64 ↻.* poll .*\n +Events 63 to 64 repeat forever/);
+    expect(toText(looping, { atMost: 12 })).toMatch(/ 63 .*\n✗64 .* poll .*\n +Events 63 to 64 repeat forever/);
   });
 
   it("never drops a part of a message", () => {

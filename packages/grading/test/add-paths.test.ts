@@ -7,7 +7,7 @@ import { bundleSubmission, replayRun } from "@workbook/compiler";
 import { pongerThat, toy, toySubmission } from "@workbook/compiler/internal/test/fixtures/toy-course";
 import { narrateRun } from "@workbook/diagram";
 import { CompactRun } from "@workbook/diagram/compact";
-import { CodeFrames } from "@workbook/diagram/internal";
+import { buildRows, drawInOrder } from "@workbook/diagram/internal";
 import type { Choice, Trace } from "@workbook/harness";
 import { endIdleChildren, nodeHostEnvironment } from "@workbook/sandbox";
 import { afterAll, expect, it } from "vitest";
@@ -87,7 +87,7 @@ it("a path continues after an await, through a call in another file, to the line
   const { run } = await play(files, [ping, wake]);
 
   expect(listNotes(run, 1)).toEqual(["4", "5", "2 sleeps 5 ms"]);
-  expect(listNotes(run, 2)).toEqual(["2 resumes here", "3", "5 resumes here", "6 sends reply ok to pinger"]);
+  expect(listNotes(run, 2)).toEqual(["2", "3", "5", "6 sends reply ok to pinger"]);
   expect(run.steps.at(-1)?.code).toEqual({ place: "wait.ts:2", text: "await ctx.sleep(5);" });
 });
 
@@ -105,10 +105,10 @@ it("a fitted run keeps the line with the effect, and counts the lines that it le
   const { run } = await play(handler(pong, ...Array.from({ length: 20 }, (_, index) => `this.x = ${index};`)));
   const { lines } = new CompactRun(run).draw(100, 12);
 
-  const shownCount = lines.filter((line) => /^ +\d+ ▌ +this\.(x|ctx\.send\(from)/.test(line)).length;
+  const shownCount = lines.filter((line) => /^ +\d+ +this\.(x|ctx\.send\(from)/.test(line)).length;
   expect(lines.length).toBeLessThanOrEqual(12);
   expect(lines.join("\n")).toContain(pong);
-  expect(lines.join("\n")).toContain(`event 1 (${21 - shownCount} not shown)`);
+  expect(lines.join("\n")).toContain(`event 1 (${shownCount} of 21 lines)`);
 });
 
 it("a fitted run keeps the line with the effect, however many conditions follow it", async () => {
@@ -121,12 +121,12 @@ it("a crash ends the path at the first effect that didn't happen", async () => {
   const crash = { afterEffects: 1, survivors: 0 };
   const { run } = await play(handler(pong, "this.ctx.log.force(1);", "this.x = 1;"), [{ ...ping, crash }]);
 
-  expect(new CodeFrames(run).draw(1, 60).join("\n")).toMatchInlineSnapshot(`
-    "The lines with ▌ ran.
-       3     constructor(readonly ctx: Cont…  event 1  ponger.ts
-       4 ▌ this.ctx.send(from, { type: "pong" });
+  expect(drawInOrder(run, buildRows(run)[1]!, 60).join("\n")).toMatchInlineSnapshot(`
+    "These lines ran in event 1, in this order.
+       3    constructor(readonly ctx: Context) {…  ponger.ts:3
+       4  this.ctx.send(from, { type: "pong" });
                                         ↑ sends pong to pinger
-       5   this.ctx.log.force(1);       ← ╳ crashes before this"
+       5  this.ctx.log.force(1);        ← crashes before this"
   `);
 });
 
@@ -141,7 +141,7 @@ it("a restart enters the code at onStart, and not at the constructor", async () 
 it("a sandboxed replay finds the same paths", async () => {
   const { graded, debug, run } = await play(handler("await this.ctx.sleep(1);", pong), [ping, wake]);
 
-  expect(listNotes(run)).toEqual(["4 resumes here", "5 sends pong to pinger"]);
+  expect(listNotes(run)).toEqual(["4", "5 sends pong to pinger"]);
   expect(await addPaths(graded, debug, "D")).toEqual(run);
 });
 

@@ -45,7 +45,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
   const wholeFailure =
     /Step 1 doesn't pass yet.*\n✗ .*\n +What must hold: [^(]*\(rule\s+\d;\s+see\s+events?\s[^)]+\)\n +In this run, [\s\S]*customer +shop\n[\s\S]*•\d+ [\s\S]*✗\d+ [\s\S]*q (quit|back)/;
   const finishedGrade = /^(?![\s\S]*Grading…)[\s\S]* of 100 points[\s\S]*q (quit|back)/;
-  const finishedFailure = new RegExp(`(?=[^]*▌)${finishedGrade.source}`);
+  const finishedFailure = new RegExp(`(?=[^]*These lines ran)${finishedGrade.source}`);
 
   it.each(["first", "later"])("a watch takes single keys on a %s start, and gives the terminal back", async () => {
     start("grade 00 --watch");
@@ -69,13 +69,14 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     write("forgets-what-it-shipped");
     start("grade 00 --watch");
     const opening = await terminal.waitForText(finishedFailure);
-    const number = Number(/(\d+)▶/.exec(opening)?.[1]);
-    expect(opening).toMatch(new RegExp(`▌ ran.*\\n.* event ${number} .*shop\\.ts`));
-    expect(opening).toMatch(/▌ .*ctx\.emit/);
+    const number = Number(/✗(\d+) /.exec(opening)?.[1]);
+    expect(opening).toMatch(new RegExp(`These lines ran.*\\n.* shop\\.ts:\\d+, events .*${number}\\n`));
+    expect(opening).toMatch(/\d+ .*ctx\.emit/);
     expect(opening).toContain("↑↓ event");
 
-    const earlier = await press("\x1b[A", new RegExp(`${number - 1}▶[^]*q quit`));
-    expect(earlier).toMatch(new RegExp(`▌ ran.*\\n.* event ${number - 1} .*shop\\.ts`));
+    const earlier = await press("\x1b[A", new RegExp(`These lines ran in event ${number - 1}\\.[^]*q quit`));
+    expect(earlier.match(/•\d+/g)).toEqual([`•${number - 1}`]);
+    expect(earlier).toMatch(new RegExp(`These lines ran.*\\n.* shop\\.ts:\\d+, event ${number - 1}\\n`));
     await press("q", "exit code 0");
   });
 
@@ -194,7 +195,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
       /\n✗ .*\nWhat must hold: .*\(rule \d; see events? .*\nIn this run, [\s\S]*►[\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nHint: /,
     );
     expect(screen).toMatch(
-      /Not shown: \d+ of 66 events.*\nThe lines with ▌ ran.*\n.*onOrder.* event 65 .*\n( +\d+ ▌.*\n){2}(.*\n)*.*npm run replay -- 00 \S+\n/,
+      /Not shown: \d+ of 66 events.*\nThese lines ran.*\n.*onOrder.* events? .*65.*\n( +\d+ .*\n){2}(.*\n)*.*npm run replay -- 00 \S+\n/,
     );
   });
 
@@ -206,7 +207,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await terminal.waitForText("g grade");
 
     const screen = await press(which === "first" ? "g" : "w", finishedFailure);
-    expect(screen).toMatch(/\(rule 1[\s\S]*customer +shop\n[\s\S]*✗\d+▶/);
+    expect(screen).toMatch(/\(rule 1[\s\S]*customer +shop\n[\s\S]*✗\d+ /);
     expect(terminal.isRaw).toBe(true);
 
     await press("q", "g grade");

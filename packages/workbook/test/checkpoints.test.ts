@@ -50,7 +50,7 @@ it("Vitest keeps the finished steps green, and draws only the run of the current
   expect(out.match(/^Replay: .*/gm)).toEqual(["Replay: npm run replay -- 01 silence"]);
   expect(out).toMatch(/FAIL.*Step 4.*AC5.*\n( FAIL.*\n)+.*comes after step 3.*\n.*--all\n/);
   expect(out).toMatch(
-    / +coordinator .*\n(.*[│├┤].*\n)+.*\nThe lines with ▌ ran.*\n.* event 0 .*\n( +(\d+|↑) .*\n)+\nHint: /,
+    / +coordinator .*\n(.*[│├┤].*\n)+.*\nThese lines ran in event 0.*\n.*, event 0.*\n( +(\d+|↑) .*\n)+\nHint: /,
   );
   expect(out).toMatch(/\nStep 3 doesn't pass yet \(silence\)\.\n✗ .*\nWhat must hold: .*\(rule 4.*\nIn this run, .*\n/);
   expect(workbook("hint", "01", "silence", "--level", "3").out).toContain("--checkpoint 3");
@@ -63,7 +63,7 @@ it("a mistake after a checkpoint names the step that it breaks, and the report h
 
   const { out } = workbook("grade", "01");
   expect(out).toContain("Your work on step 3 breaks step 2");
-  expect(out).toMatch(/changed those with \+[\s\S]*\+▌ +if \(vote === "no"\) return this\.decide\("commit"\);/);
+  expect(out).toMatch(/changed those with \+[\s\S]*\+ +if \(vote === "no"\) return this\.decide\("commit"\);/);
   expect(out).toMatch(/Steps: 1 . {2}2 ✗ {2}3 ● {2}4 · {2}5 ·\n/);
 });
 

@@ -91,9 +91,9 @@ describe("a token", async () => {
     const args = ["replay", token, "--submission", folderOf({ "shop.ts": wrong, "customer.ts": customer }), "--event"];
 
     expect((await inThisProcess(...args)).out).toMatch(
-      /The lines with ▌ ran.*\n.* event \d +shop\.ts[\s\S]*▌ .*ctx\.emit/,
+      /These lines ran in event \d, in this order\.\n.* shop\.ts:\d+\n[\s\S]*\d .*ctx\.emit/,
     );
-    expect((await inThisProcess(...args, "0")).out).toMatch(/onStart\(\).* event 0 +customer\.ts/);
+    expect((await inThisProcess(...args, "0")).out).toMatch(/ran in event 0,[\s\S]*onStart\(\).* customer\.ts:/);
     expect((await inThisProcess(...args, "99")).err).toContain("this run has no event 99");
   });
 

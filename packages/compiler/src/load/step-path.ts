@@ -31,8 +31,6 @@ class PathBuilder {
   private readonly lines = new Map<string, PathLine>();
   /** The lines in the order in which the step first reached them. */
   private readonly path: PathLine[] = [];
-  /** The location of each line's function. */
-  private readonly functions = new Map<PathLine, string | undefined>();
   private entryLine: PathLine | undefined;
   private awaitsEntry = true;
   private nextEffect = 0;
@@ -54,12 +52,7 @@ class PathBuilder {
     if (!this.entryLine) return {};
 
     const { file, line, text } = this.entryLine;
-    const path = this.path.map((current, index) => {
-      const previous = this.path[index - 1] ?? current;
-      const isReturn = !current.startsFunction && this.functions.get(current) !== this.functions.get(previous);
-      return isReturn ? { ...current, isReturn } : current;
-    });
-    return { code: { place: `${file}:${line}`, text: text.trim() }, path };
+    return { code: { place: `${file}:${line}`, text: text.trim() }, path: this.path };
   }
 
   private addVisit(kind: PathEntry["kind"], probe: Probe): void {
@@ -69,8 +62,6 @@ class PathBuilder {
     this.awaitsEntry = false;
     if (probe.isEntry) return;
 
-    // Mark the line as resumed only if its `await` began in an earlier step.
-    if (kind === "resume" && !line.ran) line.resumes = true;
     if (kind === "true" || kind === "false") line.outcomes = [...(line.outcomes ?? []), kind === "true"];
     if (kind === "visit") for (const number of probe.moreLines) this.openLine(probe, number).ran = true;
     line.ran = true;
@@ -87,12 +78,12 @@ class PathBuilder {
     else line.effects = [...(line.effects ?? []), index];
   }
 
-  private openLine({ file, functionLine }: Probe, number: number): PathLine {
+  private openLine({ file }: Probe, number: number): PathLine {
     const known = this.lines.get(`${file}:${number}`);
     if (known) return known;
 
     const line = { file, line: number, text: this.files.get(file)?.[number - 1]?.trimEnd() ?? "", ran: false };
-    this.append(line, `${file}:${functionLine}`);
+    this.append(line);
     return line;
   }
 
@@ -107,13 +98,12 @@ class PathBuilder {
     const { file, line, text } = known;
     const isOvertaken = this.path.slice(this.path.indexOf(known) + 1).some(({ effects }) => effects);
     const isRepeated = this.path.some((other) => other !== known && other.file === file && other.line === line);
-    if (isOvertaken && !isRepeated) this.append({ file, line, text, ran: true }, this.functions.get(known));
+    if (isOvertaken && !isRepeated) this.append({ file, line, text, ran: true });
     return this.lines.get(location);
   }
 
-  private append(line: PathLine, functionLocation: string | undefined): void {
+  private append(line: PathLine): void {
     this.lines.set(`${line.file}:${line.line}`, line);
-    this.functions.set(line, functionLocation);
     this.path.push(line);
   }
 }

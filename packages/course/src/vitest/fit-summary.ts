@@ -25,13 +25,16 @@ type Summary = (run: readonly string[]) => readonly string[];
 interface Options {
   /** The command that replays the run. */
   readonly replay: string;
+  /** Where the graded files are. */
+  readonly folder: string | undefined;
   readonly isWatching: boolean;
 }
 
 /**
  * Draws a run in the rows that the rest of the summary leaves. If it has to leave out events, it says how to see them.
  */
-export function fitSummary(bareSummaryWith: Summary, trace: Trace, { replay, isWatching }: Options): readonly string[] {
+export function fitSummary(bareSummaryWith: Summary, trace: Trace, options: Options): readonly string[] {
+  const { replay, folder, isWatching } = options;
   const columns = process.stdout.columns || defaultSize.columns;
   const rows = (process.stdout.rows || defaultSize.rows) - countTrailingRows(isWatching);
   const countSpareRows = (lines: readonly string[]) =>
@@ -41,7 +44,7 @@ export function fitSummary(bareSummaryWith: Summary, trace: Trace, { replay, isW
   const showsAnomaly = countSpareRows(bareSummaryWith(anomaly)) >= minRowsBelowAnomaly;
   const summaryWith: Summary = (lines) => bareSummaryWith(showsAnomaly ? [...anomaly, ...lines] : lines);
 
-  const run = new CompactRun(trace);
+  const run = new CompactRun(trace, folder);
   const drawBeside = (lines: readonly string[]) => run.draw(columns, Math.max(minRunRows, countSpareRows(lines)));
 
   const { lines, hasEveryEvent } = drawBeside(summaryWith([]));

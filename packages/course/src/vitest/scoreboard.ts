@@ -4,7 +4,7 @@
  */
 
 import { type GradeSettings, type RequirementRecord, type Target, targetIn } from "@workbook/grading";
-import { exerciseIds, readLesson, readTracks } from "@workbook/grading/course";
+import { exerciseIds, locateSources, readLesson, readTracks } from "@workbook/grading/course";
 import { listVisibleTests } from "@workbook/grading/edition";
 import {
   failedToLoad,
@@ -242,7 +242,8 @@ async function summarize(score: Score, notes: readonly string[], { ui, watch }: 
 
   const replay = describeReplay(root, failure.record, score.target);
   const run = await replayFailure(failure.record.run, failure.record, score.settings);
-  return fitSummary(summaryWith, run, { replay, isWatching: watch });
+  const folder = locateSources(root, exercise, target);
+  return fitSummary(summaryWith, run, { replay, folder, isWatching: watch });
 }
 
 function isText(line: string | undefined): line is string {

@@ -3,8 +3,10 @@
  * follow this list. It says where to start reading, and makes no claim about the bug.
  */
 import type { Choice, Trace, TraceStep } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import type { Row } from "../layout/rows.ts";
-import { omitPlainAssignments } from "./plain-assignments.ts";
+import { crashesIn, firesEarly, indexMessages } from "../layout/run-index.ts";
+import { listTellingLines } from "./constructors.ts";
 import { isProvided } from "./roles.ts";
 import { findLastTimers } from "./timers.ts";
 import { findNodesAtFault, findStepsAtFault } from "./verdict.ts";
@@ -28,29 +30,22 @@ export function listCitedRows(trace: Trace, rows: readonly Row[]): number[] {
 }
 
 /**
- * The cited events, those that leave a stuck node waiting, and then the others, each from last to first. An event that
- * the header doesn't name counts only if it ran a line that those before it in the list didn't. The first is the one to
- * select. The list is empty if no replay has recorded the lines that ran.
+ * The cited events, those that meet the run's faults, those that leave a stuck node waiting, and then the others, each
+ * from last to first. An event that the header doesn't name counts only if it ran a line that those before it in the list
+ * didn't. The first is the one to select. The list is empty if no replay has recorded the lines that ran.
  */
 export function listOpeningRows(trace: Trace, rows: readonly Row[]): number[] {
-  const { steps, violation } = trace;
-  if (!steps.some(({ path }) => path)) return [];
-
-  // If no single step is at fault, as in a hang, the last event of the node at fault takes its place.
-  const [blamedNode] = findStepsAtFault(trace).length === 0 ? findNodesAtFault(trace) : [];
-  const blamedStep = steps.findLastIndex(({ node, path }) => path && node === blamedNode);
-  const citedSteps = violation?.citedSteps ?? [];
-  const candidates = [...steps.keys(), blamedStep, ...findLastTimers(trace).keys(), ...citedSteps].reverse();
-
+  const { steps } = trace;
   const shownLines = new Set<string>();
   const openingRows = new Set(listCitedRows(trace, rows));
+  const candidates = listCandidates(trace);
+  if (candidates.length === 0) return [];
+
   for (const step of candidates) {
-    const path = steps[step]?.path;
     if (openingRows.size === maxOpeningRows) break;
-    if (!path) continue;
 
     const shownCount = shownLines.size;
-    for (const { file, line } of omitPlainAssignments(path)) shownLines.add(`${file}:${line}`);
+    for (const { file, line } of listTellingLines(itemAt(steps, step))) shownLines.add(`${file}:${line}`);
     const isWorthShowing = openingRows.size === 0 || shownLines.size > shownCount;
     if (isWorthShowing) openingRows.add(findRow(rows, step));
   }
@@ -58,6 +53,42 @@ export function listOpeningRows(trace: Trace, rows: readonly Row[]): number[] {
   // A cited message may have reached a node that has no handler for it, which leaves no code to select.
   const hasCode = (row: number) => rows[row]!.steps.some((step) => steps[step]?.path);
   return [...new Set([...[...openingRows].filter(hasCode), ...openingRows])];
+}
+
+/** The steps that ran the learner's code, the most promising first. */
+function listCandidates(trace: Trace): number[] {
+  const { steps, violation } = trace;
+  const hasCode = (step: number) => steps[step]?.path !== undefined;
+
+  // If no single step is at fault, as in a hang, the last event of the node at fault takes its place.
+  const [blamedNode] = findStepsAtFault(trace).length === 0 ? findNodesAtFault(trace) : [];
+  const blamedStep = steps.findLastIndex(({ node, path }) => path && node === blamedNode);
+  const citedSteps = violation?.citedSteps ?? [];
+  const candidates = [...steps.keys(), blamedStep, ...findLastTimers(trace).keys(), ...citedSteps];
+
+  const ranked = candidates.filter(hasCode).reverse();
+  if (citedSteps.length > 0) return ranked;
+  return ranked.toSpliced(1, 0, ...listFaultSteps(trace).filter(hasCode).reverse());
+}
+
+/**
+ * A shortest run needs each of its faults, so the bug is often where the code meets one: at the second arrival of a
+ * duplicate, in an early timeout, in the turn before a crash, or in a restart.
+ */
+function listFaultSteps(trace: Trace): number[] {
+  const messages = indexMessages(trace);
+  const originals = trace.steps.map(({ choice }) =>
+    choice.kind === "deliver" ? (messages.get(choice.message)?.copyOf ?? choice.message) : undefined,
+  );
+
+  const faultSteps = trace.steps.flatMap((step, index) => {
+    const { choice, node } = step;
+    if (crashesIn(step)) return trace.steps.slice(0, index + 1).findLastIndex((own) => own.node === node && own.path);
+
+    const isSecondArrival = choice.kind === "deliver" && originals.indexOf(originals[index]) < index;
+    return isSecondArrival || firesEarly(choice) || choice.kind === "restart" ? index : [];
+  });
+  return faultSteps.sort((left, right) => left - right);
 }
 
 function findRow(rows: readonly Row[], step: number): number {

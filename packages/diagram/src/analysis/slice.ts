@@ -12,7 +12,7 @@ import { type BudgetName, budgetsOf, faultKinds, isRepair } from "@workbook/harn
 import { type Layout, layOut } from "../layout/layout.ts";
 import { listNarratedSteps, type Row } from "../layout/rows.ts";
 import { firesEarly, indexMessages } from "../layout/run-index.ts";
-import { listChanges } from "./changes.ts";
+import { type Change, listChanges } from "./changes.ts";
 import { isProvided } from "./roles.ts";
 import { findLastTimers } from "./timers.ts";
 
@@ -129,7 +129,22 @@ function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
     byKind(newestFirst.filter(isAtLearnerNode)),
   ]);
   const toIndexes = (group: readonly IndexedStep[]) => group.map(({ index }) => index);
-  return { kept: toIndexes(takeTurns(lastChanges)), others: toIndexes([...others, ...byKind(newestFirst)]) };
+  const kept = [...findLastRemoval(trace), ...toIndexes(takeTurns(lastChanges))];
+  return { kept, others: toIndexes([...others, ...byKind(newestFirst)]) };
+}
+
+/** The last step between a rule's events in which the node that breaks the rule drops something, as in an expiry. */
+function findLastRemoval(trace: Trace): number[] {
+  const { citedSteps = [] } = trace.violation ?? {};
+  const first = Math.min(...citedSteps);
+  const last = Math.max(...citedSteps);
+  const isRemoval = ({ after, items }: Change) => after === null || Boolean(items?.removed.length);
+
+  const removals = listChanges(trace).flatMap(({ changes }, step) => {
+    const isInBetween = first < step && step < last && trace.steps[step]?.node === trace.steps[last]?.node;
+    return isInBetween && changes.some(isRemoval) ? step : [];
+  });
+  return removals.slice(-1);
 }
 
 type IndexedStep = TraceStep & { readonly index: number };

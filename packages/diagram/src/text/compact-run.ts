@@ -1,6 +1,7 @@
 /**
- * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its
- * importance, and the remaining lines go to the sentences that were cut short, and then to the events' details.
+ * Fits a run into a given number of lines, by greedy allocation. The violation and the marked events get their whole
+ * sentences first. Then each other event gets one line in the order of its importance, and the remaining lines go to the
+ * sentences that were cut short, and to the events' details.
  *
  * Below the events go the fields that the violation names and, for a replayed run, the lines that a few events ran.
  */
@@ -8,7 +9,7 @@
 import type { Trace } from "@workbook/harness";
 import { type FunctionCall, findFailedCall, itemAt, lastOf } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
-import { foldRun, listMarkedRows, type Marks } from "../analysis/fold.ts";
+import { foldRun } from "../analysis/fold.ts";
 import { listOpeningRows } from "../analysis/opening-rows.ts";
 import { countEach, type Fault, layOutForReader, type RankedRow, rankRows } from "../analysis/slice.ts";
 import type { Layout } from "../layout/layout.ts";
@@ -19,7 +20,7 @@ import { describeHang } from "../words/hang.ts";
 import { conclusion } from "../words/narration.ts";
 import { createCaptioner } from "../words/sentence.ts";
 import { drawCall, drawPrinted } from "./call-text.ts";
-import { CodeFrames } from "./code-frames.ts";
+import { drawListing } from "./code-listing.ts";
 import { type EventWords, TextDrawing } from "./text-drawing.ts";
 import { type Painter, TextLine } from "./text-line.ts";
 
@@ -39,35 +40,44 @@ const maxLinesPerEvent = 12;
 /** If both don't fit, the code may take all the height except for this much of the run, and at least half. */
 const minRunLines = 12;
 const minCodeLines = 5;
+/** The nodes' names above the events, and a remark below them. */
+const linesAroundEvents = 2;
 
 /** A run that can be drawn at any size. */
 export class CompactRun {
   readonly trace: Trace;
   private readonly layout: Layout;
-  private readonly marks: Marks;
+  private readonly folder: string | undefined;
+  /** The rows whose code a report shows, beginning with the one to select. There are none unless the run was replayed. */
+  private readonly openingRows: readonly number[];
   /** The most important first. */
   private readonly ranked: readonly RankedRow[];
   private selectedRow: number | undefined;
   private readonly caption: ReturnType<typeof createCaptioner>;
   private readonly changes: readonly (readonly ChangeLine[])[];
   private readonly call: FunctionCall | undefined;
-  private readonly frames: CodeFrames | undefined;
   private readonly evidence: readonly string[];
 
-  constructor(trace: Trace) {
+  /** @param folder where the learner's files are, as a path that their terminal can open */
+  constructor(trace: Trace, folder?: string) {
     this.trace = trace;
+    this.folder = folder;
     this.call = findFailedCall(trace);
     this.layout = layOutForReader(trace);
+
     const { rows } = this.layout;
-    const [openingRow, ...furtherRows] = listOpeningRows(trace, rows);
-    this.marks = { openingRow, furtherRows };
+    this.openingRows = listOpeningRows(trace, rows);
+    this.selectedRow = this.openingRows[0];
     this.ranked = rankRows(trace, rows);
     this.caption = createCaptioner(trace);
     this.changes = listRowChanges(trace, rows);
-
     this.evidence = describeEvidence(trace);
-    this.frames = trace.steps.some(({ path }) => path) ? new CodeFrames(trace) : undefined;
-    this.selectedRow = this.marks.openingRow;
+  }
+
+  /** The rows whose code is shown. Once the reader has selected another event, it's only that one. */
+  private get markedRows(): readonly number[] {
+    const { selectedRow, openingRows } = this;
+    return selectedRow === undefined || selectedRow === openingRows[0] ? openingRows : [selectedRow];
   }
 
   /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
@@ -75,13 +85,13 @@ export class CompactRun {
     return this.listKeyRows().flatMap((row) => itemAt(this.layout.rows, row).number ?? []);
   }
 
-  /** Selects an earlier or a later event, if the run has the lines that they ran. It's drawn with a `▶`. */
+  /** Selects an earlier or a later event, if the run has the lines that they ran. */
   moveSelection(distance: number): void {
     if (this.selectedRow === undefined) return;
     this.selectedRow = Math.max(0, Math.min(this.layout.rows.length - 1, this.selectedRow + distance));
   }
 
-  /** Draws at most `height` lines, or a single event if there's no room for more. */
+  /** Draws at most `height` lines, unless the violation's sentence alone needs more. */
   draw(width: number, height: number, paint?: Painter): FittedRun {
     if (this.call?.hasRun === false) {
       const { lines, isWhole } = drawCall(this.call, { width, height, paint });
@@ -92,8 +102,12 @@ export class CompactRun {
     const room = height - printed.length;
     const sharedRoom = room - this.evidence.length;
     const runLines = Math.min(minRunLines, this.layout.rows.length + 2);
-    const codeRoom = Math.max(minCodeLines, Math.ceil(sharedRoom / 2), sharedRoom - runLines);
-    const details = this.drawDetails(width, codeRoom, paint).slice(0, Math.max(0, room - 1));
+    const fairShare = Math.max(Math.ceil(sharedRoom / 2), sharedRoom - runLines);
+    const markedHeight = this.countEssentialLines(this.createDrawing(width, runLines, false));
+    const codeRoom = Math.max(minCodeLines, Math.min(fairShare, sharedRoom - markedHeight - linesAroundEvents));
+
+    const leastOfRun = this.drawEvents(width, 1).lines.length;
+    const details = this.drawDetails(width, codeRoom, paint).slice(0, Math.max(0, room - leastOfRun));
     const run = this.drawEvents(width, room - details.length, paint);
     const isWhole = run.isWhole && details.length === this.drawDetails(width, Infinity).length;
     return { ...run, isWhole, lines: [...printed, ...run.lines, ...details] };
@@ -101,51 +115,62 @@ export class CompactRun {
 
   /** The fields that the violation names, and then the lines of the marked events, or of the one that was selected. */
   drawDetails(width: number, maxCodeLines: number, paint?: Painter): string[] {
-    const { frames, selectedRow = 0 } = this;
+    const { trace, layout, markedRows, folder } = this;
     const evidence = this.evidence.flatMap((text) => wrapWithin(text, width, 3));
-    const code =
-      selectedRow === frames?.openingRow
-        ? frames.drawMarked(width, maxCodeLines, paint)
-        : (frames?.draw(selectedRow, width, paint, maxCodeLines) ?? []);
-    return [...evidence.map((text) => new TextLine(width).write(0, text, "write").toString(paint)), ...code];
+    const options = { width, height: maxCodeLines, folder };
+    const code = markedRows.length > 0 ? drawListing(trace, layout.rows, markedRows, options) : [];
+
+    const lines = [...evidence.map((text) => new TextLine(width).write(0, text, "write")), ...code];
+    return lines.map((line) => line.toString(paint));
   }
 
-  /** The arrows get labels unless the lanes would then take so much of the width that more sentences are cut. */
+  /** The arrows get labels unless the lanes would then take so much of the width that more sentences are cut or left out. */
   drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const labeled = this.fit(width, Math.max(1, height), true);
-    const narrow = labeled.cutCount > 0 ? this.fit(width, Math.max(1, height), false) : labeled;
-    const { lines, cutCount: _, ...fitted } = narrow.cutCount < labeled.cutCount ? narrow : labeled;
+    const narrow = labeled.lossCount > 0 ? this.fit(width, Math.max(1, height), false) : labeled;
+    const { lines, lossCount: _, ...fitted } = narrow.lossCount < labeled.lossCount ? narrow : labeled;
     return { ...fitted, lines: lines.map((line) => line.toString(paint)) };
   }
 
-  private fit(width: number, height: number, widens: boolean) {
-    const { layout, selectedRow } = this;
-    const marked = listMarkedRows(this.marks);
-    const markedRows = marked.length > 0 ? new Set(marked) : (layout.keyRows ?? new Set<number>());
-    const rows = this.listRows(height);
+  private createDrawing(width: number, height: number, widens: boolean): TextDrawing {
+    const { layout } = this;
+    const markedRows = this.markedRows.length > 0 ? new Set(this.markedRows) : (layout.keyRows ?? new Set<number>());
     const wordsOf = (row: number, hasLabel: boolean) => this.describeRow(row, hasLabel);
-    const drawing = new TextDrawing(layout, { width, rows, markedRows, selectedRow, widens, wordsOf });
+    return new TextDrawing(layout, { width, rows: this.listRows(height), markedRows, widens, wordsOf });
+  }
 
-    // The lines around the events give way to the events that no fold may hide.
+  /** The lines for the whole sentences of the events that no fold may hide. */
+  private countEssentialLines(drawing: TextDrawing): number {
+    return this.fold(0).reduce((sum, row) => sum + drawing.measure(row).sentence, 0);
+  }
+
+  private fit(width: number, height: number, widens: boolean) {
+    const { layout } = this;
+    const drawing = this.createDrawing(width, height, widens);
+
+    // The lines around the events give way to the events that no fold may hide, and to the count of the others.
     let room = height;
-    const essentialCount = this.fold(0).length;
+    const [violationRow = 0, ...markedRows] = this.fold(0);
+    const leastCount = drawing.measure(violationRow).sentence + markedRows.length;
+    const otherCount = layout.rows.length - markedRows.length - 1;
     const reserve = (lines: readonly TextLine[]) => {
-      const kept = room - lines.length >= essentialCount ? lines : [];
+      const kept = room - lines.length >= leastCount + Math.min(1, otherCount) ? lines : [];
       room -= kept.length;
       return kept;
     };
     const names = reserve(drawing.drawNames());
     const hang = reserve(drawing.drawRemark(describeHangOf(this.trace, layout), "wait", height > 20 ? 2 : 1));
-    const hasEveryEvent = layout.rows.length <= room && !this.trace.omittedEvents;
-    const countsHidden = !hasEveryEvent && room > essentialCount;
+    const hasEveryEvent = this.countEssentialLines(drawing) + otherCount <= room && !this.trace.omittedEvents;
+    const countsHidden = !hasEveryEvent && room > leastCount;
 
     const lineCounts = this.allocate(drawing, countsHidden ? room - 1 : room);
     const shown = [...lineCounts].sort(([left], [right]) => left - right);
     const hiddenRows = this.ranked.filter(({ row }) => !lineCounts.has(row));
+    const cutRows = shown.filter(([row, count]) => count < drawing.measure(row).sentence);
     const note = drawing.drawRemark(countsHidden ? describeHiddenRows(layout, hiddenRows) : "", "muted", 1);
     return {
       lines: [...names, ...shown.flatMap(([row, count]) => drawing.drawEvent(row, count)), ...hang, ...note],
-      cutCount: shown.filter(([row, count]) => count < drawing.measure(row).sentence).length,
+      lossCount: cutRows.length + hiddenRows.length,
       isWhole: hasEveryEvent && shown.every(([row, count]) => count >= drawing.measure(row).whole),
       hasEveryEvent,
     };
@@ -153,8 +178,10 @@ export class CompactRun {
 
   /** The number of lines for each row that is drawn. */
   private allocate(drawing: TextDrawing, height: number): Map<number, number> {
-    const lineCounts = new Map<number, number>();
-    let spareLines = height;
+    // The violation's sentence is never cut.
+    const essentialRows = this.fold(0);
+    const lineCounts = new Map(essentialRows.slice(0, 1).map((row) => [row, drawing.measure(row).sentence]));
+    let spareLines = height - ([...lineCounts.values()][0] ?? 0);
     const grant = (rows: readonly number[], countLines: (row: number) => number) => {
       for (const row of rows) {
         const before = lineCounts.get(row) ?? 0;
@@ -167,10 +194,12 @@ export class CompactRun {
 
     const rows = this.listRows(height);
     const keyRows = this.listKeyRows();
-    const fitsWhole = this.layout.rows.length <= height;
+    grant(essentialRows, () => 1);
+    grant(essentialRows, (row) => drawing.measure(row).sentence);
+
+    const fitsWhole = this.layout.rows.length - essentialRows.length <= spareLines;
     grant(fitsWhole ? rows : keyRows, () => 1);
-    grant(this.fold(0), (row) => Math.min(markedLines, drawing.measure(row).sentence));
-    grant(this.fold(0), (row) => Math.min(markedLines, drawing.measure(row).whole));
+    grant(essentialRows, (row) => Math.min(markedLines, drawing.measure(row).whole));
     grant(keyRows.slice(0, wrappedKeyRows), (row) => Math.min(2, drawing.measure(row).sentence));
     grant(rows, () => 1);
 
@@ -193,17 +222,16 @@ export class CompactRun {
 
   /** With a count of 0, these are the rows that no fold may hide. */
   private fold(count: number): number[] {
-    const { marks, selectedRow } = this;
-    const withSelection = { openingRow: selectedRow, furtherRows: listMarkedRows(marks) };
+    const [openingRow, ...furtherRows] = this.markedRows;
     // A figure fills its pane, but a report can end sooner instead of listing polls.
     const importance = this.ranked.filter(({ isIdle }) => !isIdle).map(({ row }) => row);
-    return foldRun(withSelection, importance, ({ length }) => length <= count);
+    return foldRun({ openingRow, furtherRows }, importance, ({ length }) => length <= count);
   }
 
   private describeRow(index: number, hasLabel: boolean): EventWords {
     const row = itemAt(this.layout.rows, index);
     const { sentence, omitted } = this.caption(row, !hasLabel);
-    const isAside = this.frames && index !== this.selectedRow && !listMarkedRows(this.marks).includes(index);
+    const isAside = this.markedRows.length > 0 && !this.markedRows.includes(index);
     const changes = itemAt(this.changes, index).filter(({ isTimer, isEmpty }) => !isTimer && !(isAside && isEmpty));
     const details = [...omitted, ...changes.map(({ text }) => text)];
     return { sentence, sentenceAfterLabel: hasLabel ? sentence : this.caption(row).sentence, details };

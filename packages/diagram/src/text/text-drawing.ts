@@ -22,8 +22,6 @@ export interface DrawingOptions {
   readonly rows: readonly number[];
   /** The rows that get a `•`. */
   readonly markedRows: ReadonlySet<number>;
-  /** The row that gets a `▶`. */
-  readonly selectedRow?: number | undefined;
   /** True to move the lanes apart for their arrows' labels. */
   readonly widens: boolean;
   /** @param hasLabel true if the row's arrow names its message */
@@ -48,7 +46,7 @@ export class TextDrawing {
   private readonly lanes: TextLanes;
   /** The columns for a mark and a number. */
   private readonly numberColumns: number;
-  /** The width of the left margin: `numberColumns`, plus the columns for a loop's `↻` and for the time. */
+  /** The width of the left margin: `numberColumns`, plus the columns for the time. */
   private readonly gutter: number;
   private readonly sentenceColumns: number;
   private readonly wordsByRow = new Map<number, EventWords>();
@@ -60,7 +58,7 @@ export class TextDrawing {
 
     const timeColumns = layout.rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
     this.numberColumns = Math.max(3, `✗${layout.rows.at(-1)?.number ?? 0}`.length);
-    this.gutter = this.numberColumns + 1 + (layout.loopRow === undefined ? 0 : 2) + timeColumns;
+    this.gutter = this.numberColumns + 1 + timeColumns;
 
     const right = Math.floor(width * (1 - sentenceShare)) - 2;
     this.lanes = new TextLanes(layout, rows, { width, left: this.gutter, right, widens });
@@ -78,12 +76,11 @@ export class TextDrawing {
   }
 
   drawEvent(row: number, maxLines = Infinity): TextLine[] {
-    const { lanes, layout, numberColumns } = this;
+    const { lanes } = this;
     const style = this.styleOf(row);
 
     return this.arrangeWords(row, maxLines).map(({ sentence, details }, index) => {
       const line = index === 0 ? this.addNumber(lanes.drawEvent(row), row) : lanes.drawBare(row);
-      if (row >= (layout.loopRow ?? Infinity)) line.write(numberColumns + 1, "↻", "wait");
       return line.write(lanes.end, sentence, style).write(lanes.end + displayWidth(sentence), details, "write");
     });
   }
@@ -110,7 +107,6 @@ export class TextDrawing {
 
     line.write(0, label.padStart(this.numberColumns), isViolation ? "violation" : "muted");
     line.write(this.gutter - 1 - displayWidth(time), time, "muted");
-    if (row === this.options.selectedRow) line.write(this.numberColumns, "▶", "timer");
     return line;
   }
 

@@ -1,32 +1,24 @@
 /** The left part of a run in text: a lane for each node, with an event's arrow and its sign on one line. */
-import { itemAt, type NodeEventName, nodeEventNames, nodeEvents } from "@workbook/harness/internal";
+import { itemAt } from "@workbook/harness/internal";
 import type { Arrow, Layout } from "../layout/layout.ts";
 import type { MarkKind } from "../layout/rows.ts";
 import { clip, displayWidth } from "../strings/printable.ts";
+import { listMarkMeanings } from "../svg/svg-legend.ts";
 import { TextLine } from "./text-line.ts";
 
-const eventSigns = Object.fromEntries(nodeEventNames.map((name) => [name, nodeEvents[name].mark.sign]));
-
-/** The sign of each kind. All signs differ, except that a start and a restart look alike. */
-const signs: Readonly<Record<Exclude<MarkKind, "arrival">, string>> = {
-  ...(eventSigns as Record<NodeEventName, string>),
-  timer: "◊",
-  send: "├",
-  force: "■",
-  write: "□",
-  commit: "●",
-  abort: "○",
-  emit: "▲",
-  printed: "≡",
-  failure: "!",
-};
-
-/** An event has one sign on its lane: the first of these that it has. */
-const signPriority = [
-  ...(["failure", "crash", "commit", "abort"] as const),
-  ...nodeEventNames,
-  ...(["timer", "force", "write", "emit", "printed", "send"] as const),
-];
+/**
+ * The signs that figures have too. An event gets the first that applies. A log record comes first, because the event's
+ * sentence says all the others in words.
+ */
+const signs = new Map<MarkKind, string>([
+  ["force", "■"],
+  ["write", "□"],
+  ["crash", "╳"],
+  ["commit", "●"],
+  ["abort", "○"],
+]);
+/** Marks the node that acts in any other event without an arrow. */
+const tick = "├";
 
 /** An arrow needs its two lanes, its head, and a space and a dash on each side of its label. */
 const arrowColumns = 6;
@@ -57,6 +49,7 @@ export class TextLanes {
   private readonly width: number;
   /** The column of each lane that is drawn. */
   private readonly columns: ReadonlyMap<number, number>;
+  private readonly legend: string;
 
   /** @param rows the rows that may be drawn */
   constructor(layout: Layout, rows: readonly number[], room: LanesRoom) {
@@ -64,8 +57,13 @@ export class TextLanes {
     this.width = room.width;
     this.columns = placeLanes(layout, rows, room);
     this.end = Math.max(room.left - 3, ...this.columns.values()) + 3;
+
+    const records = rows.flatMap((row) => itemAt(layout.rows, row).marks).filter(({ kind }) => signs.has(kind));
+    const meanings = listMarkMeanings(records).map(([kind, text]) => `${signs.get(kind as MarkKind)} ${text}`);
+    this.legend = meanings.join("  ");
   }
 
+  /** The nodes' names and, if there's room beside them, what the signs of log records mean. */
   drawNames(): TextLine[] {
     const lines: { readonly line: TextLine; end: number }[] = [];
     const columns = [...this.columns];
@@ -78,6 +76,9 @@ export class TextLanes {
       free.line.write(column, name, "name");
       free.end = column + displayWidth(name);
     }
+
+    const column = Math.max(this.end, ...lines.map(({ end }) => end + 2));
+    if (column + displayWidth(this.legend) <= this.width) lines[0]?.line.write(column, this.legend, "muted");
     return lines.map(({ line }) => line);
   }
 
@@ -103,10 +104,10 @@ export class TextLanes {
 
     const { marks } = itemAt(this.layout.rows, row);
     for (const [lane, column] of this.columns) {
-      const kind = signPriority.find((kind) => marks.some((mark) => mark.lane === lane && mark.kind === kind));
-      // Beside an arrowhead, the sign of a send would look like the tail of that arrow.
-      const isAmbiguous = kind === "send" && arrow !== undefined;
-      if (kind && !isAmbiguous) line.write(column, signs[kind], kind);
+      const kinds = marks.filter((mark) => mark.lane === lane).map(({ kind }) => kind);
+      const [kind, sign] = [...signs].find(([kind]) => kinds.includes(kind)) ?? [];
+      if (kind && sign) line.write(column, sign, kind);
+      else if (kinds.length > 0 && !arrow) line.write(column, tick, "send");
     }
     return line;
   }

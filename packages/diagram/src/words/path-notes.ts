@@ -1,7 +1,7 @@
 /** An event's *path*: the lines of the learner's code that it ran, each with a margin note on what it did. */
-import type { Trace } from "@workbook/harness";
-import { formatDuration, type PathLine } from "@workbook/harness/internal";
-import { omitPlainAssignments } from "../analysis/plain-assignments.ts";
+import type { Trace, TraceStep } from "@workbook/harness";
+import { formatDuration, itemAt, lastOf, type PathLine } from "@workbook/harness/internal";
+import { findHeader, listTellingLines, omitPlainAssignments } from "../analysis/constructors.ts";
 import { labelRun, type RunLabels, type TracedEffect } from "../labels/run-labels.ts";
 
 /** A line of the learner's code in one event. */
@@ -12,12 +12,14 @@ export interface NotedLine {
   /** False for a function's header, and for a line that a crash kept from doing anything. */
   readonly ran: boolean;
   readonly startsFunction: boolean;
-  /** True if the step comes back to this function from another one. */
-  readonly isReturn: boolean;
-  /** Such as `false` or `true; sends ack to p1`. It may be empty. */
+  /** The line on which its function begins. */
+  readonly functionLine: number;
+  /** The values of its conditions, such as `true, then false`. It may be empty. */
+  readonly outcome: string;
+  /** Its effects, such as `sends ack to p1`, and a crash among them. It may be empty. */
+  readonly action: string;
+  /** The outcome and the action. */
   readonly note: string;
-  /** True if the line sends, logs, decides or has another effect. */
-  readonly hasEffect: boolean;
   /** True if the node crashed at this line. */
   readonly isCut: boolean;
   /** True if the learner has changed it since their code last passed a step. */
@@ -29,54 +31,73 @@ const maxEffectsInNote = 3;
 /** Nodes that start together may each do something different on the same line. */
 const maxNotesPerLine = 3;
 
-/** The lines of a row's steps, as they ran. Nodes of one class start on the same lines, which appear once. */
-export function describePath(trace: Trace, steps: readonly number[]): NotedLine[] {
-  const lines = new Map<string, NotedLine>();
-  const notesByLocation = new Map<string, Set<string>>();
-
-  // A restart that only assigns parameters recovers nothing, which is worth seeing.
-  const pathOf = (step: number) => trace.steps[step]?.path ?? [];
-  const onlyAssigns = steps.every((step) => omitPlainAssignments(pathOf(step)).length === 0);
-
+/**
+ * The lines of a row's steps, as they ran. Nodes of one class start on the same lines, which appear once.
+ *
+ * @param isSelective true to leave out the constructors that don't matter, even if nothing else ran
+ */
+export function describePath(trace: Trace, steps: readonly number[], { isSelective = false } = {}): NotedLine[] {
   // Of the nodes that start together, one that the verdict names comes first.
   const isNamed = (step: number) => trace.violation?.nodes?.includes(trace.steps[step]?.node ?? "");
+  const orderedSteps = [...new Set([...steps.filter(isNamed), ...steps])];
 
-  for (const step of new Set([...steps.filter(isNamed), ...steps])) {
-    const visited = new Set<string>();
-    for (const pathLine of onlyAssigns ? pathOf(step) : omitPlainAssignments(pathOf(step))) {
-      const { file, line, text, effects, startsFunction = false, isReturn = false, isCut = false } = pathLine;
+  const visitsByLocation = new Map<string, Visit[]>();
+  for (const [step, path] of choosePaths(trace, orderedSteps, isSelective))
+    for (const line of path) {
       // A step's path has a line twice if other effects came between two of its own.
-      const location = visited.has(`${file}:${line}`) ? `${file}:${line} again` : `${file}:${line}`;
-      visited.add(location);
-
-      const notes = notesByLocation.get(location) ?? new Set<string>();
-      notes.add(describeLine(trace, step, pathLine));
-      notesByLocation.set(location, notes);
-
-      const note = [...notes].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
-      const ran = pathLine.ran && (!isCut || effects !== undefined);
-      const hasEffect = (effects?.length ?? 0) > 0 || lines.get(location)?.hasEffect === true;
-      const noted = { file, line, text, ran, startsFunction, isReturn, note, hasEffect, isCut };
-      const isChanged = trace.violation?.changedCode?.lines.some((other) => isSameLine(other, noted));
-      lines.set(location, isChanged ? { ...noted, isChanged } : noted);
+      const isRepeated = path.find((other) => isSameLine(other, line)) !== line;
+      const location = `${line.file}:${line.line}${isRepeated ? " again" : ""}`;
+      const visit = { ...line, functionLine: findHeader(line, path).line, action: describeActions(trace, step, line) };
+      visitsByLocation.set(location, [...(visitsByLocation.get(location) ?? []), visit]);
     }
-  }
-  return [...lines.values()];
+
+  return [...visitsByLocation.values()].map((visits) => {
+    const line = mergeVisits(visits);
+    return isChanged(trace, line) ? { ...line, isChanged: true } : line;
+  });
+}
+
+type Visit = PathLine & Pick<NotedLine, "functionLine" | "action">;
+
+/** The lines to show of each step. */
+function choosePaths(trace: Trace, steps: readonly number[], isSelective: boolean): Map<number, readonly PathLine[]> {
+  const choose = (select: (step: TraceStep) => readonly PathLine[]) =>
+    new Map(steps.map((step) => [step, select(itemAt(trace.steps, step))]));
+
+  const paths = choose((step) =>
+    isSelective ? listTellingLines(step, (line) => isChanged(trace, line)) : omitPlainAssignments(step.path ?? []),
+  );
+  const isEmpty = [...paths.values()].every(({ length }) => length === 0);
+  // A restart that only assigns parameters recovers nothing, which is worth seeing.
+  const isRestart = steps.some((step) => trace.steps[step]?.choice.kind === "restart");
+  return isEmpty && (isRestart || !isSelective) ? choose(({ path = [] }) => path) : paths;
+}
+
+function mergeVisits(visits: readonly Visit[]): NotedLine {
+  const { file, line, text, functionLine, effects, startsFunction = false, isCut = false, ran } = lastOf(visits);
+  const joinDistinct = (notes: string[]) => [...new Set(notes)].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
+  const outcome = joinDistinct(visits.map(({ outcomes = [] }) => outcomes.join(", then ")));
+  const action = joinDistinct(visits.map(({ action }) => action));
+
+  const note = [outcome, action].filter(Boolean).join("; ");
+  const hasRun = ran && (!isCut || effects !== undefined);
+  return { file, line, text, ran: hasRun, startsFunction, functionLine, outcome, action, note, isCut };
+}
+
+function isChanged({ violation }: Trace, line: PathLine | NotedLine): boolean {
+  return violation?.changedCode?.lines.some((other) => isSameLine(other, line)) ?? false;
 }
 
 export function isSameLine(left: Pick<NotedLine, "file" | "line">, right: Pick<NotedLine, "file" | "line">): boolean {
   return left.file === right.file && left.line === right.line;
 }
 
-function describeLine(trace: Trace, step: number, { resumes, outcomes = [], effects = [], isCut }: PathLine): string {
-  const parts = resumes ? ["resumes here"] : [];
-  if (outcomes.length > 0) parts.push(outcomes.join(", then "));
-
+function describeActions(trace: Trace, step: number, { effects = [], isCut }: PathLine): string {
   const actions = describeEffects(trace, step, effects);
-  parts.push(...actions.slice(0, maxEffectsInNote));
+  const parts = actions.slice(0, maxEffectsInNote);
   if (actions.length > maxEffectsInNote) parts.push(`${actions.length - maxEffectsInNote} more`);
 
-  if (isCut) parts.push(actions.length > 0 ? "╳ crashes before the next one" : "╳ crashes before this");
+  if (isCut) parts.push(actions.length > 0 ? "crashes before the next one" : "crashes before this");
   return parts.join("; ");
 }
 

@@ -27,7 +27,7 @@ export { findOwnExercise, readSearchDefaults } from "./own-exercise.ts";
 export { readQuestions } from "./questions.ts";
 export { readSourceBytes, readSources } from "./read-sources.ts";
 export { formatRelease, type Release, readRelease } from "./release.ts";
-export { findShellExercise, npmRun, resolveTypedPath } from "./shell-folder.ts";
+export { findShellExercise, locateSources, npmRun, resolveTypedPath } from "./shell-folder.ts";
 export { isTestFile } from "./source-tests.ts";
 export { stateFolder } from "./state-folder.ts";
 export { readTracks, type TimedExercise, type Track } from "./tracks.ts";

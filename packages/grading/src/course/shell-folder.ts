@@ -1,7 +1,7 @@
 /** The folder in which the learner typed a command. It decides what a path means, and which scripts npm finds. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
-import { homeOf } from "@workbook/compiler/target";
+import { homeOf, shownPath, type Target, workFolder } from "@workbook/compiler/target";
 import { isInside } from "@workbook/launcher/internal/paths";
 
 /** npm runs a script in its package's folder, and says where the command was typed. */
@@ -20,6 +20,11 @@ export function findShellExercise(root: string): string | undefined {
 export function resolveTypedPath(root: string, path: string): string {
   const candidates = [process.cwd(), findShellFolder(root), homeOf(root)].map((folder) => resolve(folder, path));
   return candidates.find((candidate) => existsSync(candidate)) ?? resolve(path);
+}
+
+/** The folder of a submission's files, as a report names it; `undefined` for the course's own code. */
+export function locateSources(root: string, exercise: string, { kind, dir }: Target): string | undefined {
+  return kind === "submission" ? shownPath(homeOf(root), dir ?? workFolder(root, exercise)) : undefined;
 }
 
 /**

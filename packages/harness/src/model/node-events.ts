@@ -5,8 +5,6 @@
 
 /** The appearance of an event in a diagram. */
 export interface EventMark {
-  /** One character, for a terminal. */
-  readonly sign: string;
   /** An SVG path around the point of the event, and its style. */
   readonly path: string;
   readonly style: "shape" | "hand" | "cross";
@@ -33,31 +31,31 @@ export const nodeEvents = {
     from: ["waiting"],
     to: "up",
     verb: "starts",
-    mark: { sign: "┬", path: "M-4 -6L6 0L-4 6Z", style: "shape" },
+    mark: { path: "M-4 -6L6 0L-4 6Z", style: "shape" },
   },
   restart: {
     from: ["down"],
     to: "up",
     verb: "restarts",
-    mark: { sign: "┬", path: "M5.5 -2A6 6 0 1 0 5.5 2.5M6.5 -6.5V-1.5H1.5", style: "hand" },
+    mark: { path: "M5.5 -2A6 6 0 1 0 5.5 2.5M6.5 -6.5V-1.5H1.5", style: "hand" },
   },
   crash: {
     from: ["up", "paused"],
     to: "down",
     verb: "crashes",
-    mark: { sign: "╳", path: "M-8 -8L8 8M8 -8L-8 8", style: "cross" },
+    mark: { path: "M-8 -8L8 8M8 -8L-8 8", style: "cross" },
   },
   pause: {
     from: ["up"],
     to: "paused",
     verb: "pauses",
-    mark: { sign: "‖", path: "M-5 -6H-1.5V6H-5ZM1.5 -6H5V6H1.5Z", style: "shape" },
+    mark: { path: "M-5 -6H-1.5V6H-5ZM1.5 -6H5V6H1.5Z", style: "shape" },
   },
   resume: {
     from: ["paused"],
     to: "up",
     verb: "resumes",
-    mark: { sign: "»", path: "M-6 -6L0 0L-6 6ZM0 -6L6 0L0 6Z", style: "shape" },
+    mark: { path: "M-6 -6L0 0L-6 6ZM0 -6L6 0L0 6Z", style: "shape" },
   },
 } as const satisfies Record<string, NodeEventKind>;
 

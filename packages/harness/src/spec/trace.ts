@@ -107,11 +107,8 @@ const pathLineSchema = z.object({
   text: z.string(),
   /** False for a line that is only a function's header. */
   ran: z.boolean(),
+  /** True for the first line of an outermost function. A path has it if it has any line of that function. */
   startsFunction: z.boolean().optional(),
-  /** True if the step comes back to this function from another one. */
-  isReturn: z.boolean().optional(),
-  /** True if the step continued here, after an `await` of an earlier step. */
-  resumes: z.boolean().optional(),
   /** The values that the line's conditions had. A loop's repetitions are left out. */
   outcomes: z.array(z.boolean()).optional(),
   /** The indexes of the step's effects that the line caused. */

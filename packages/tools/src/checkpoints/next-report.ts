@@ -1,5 +1,5 @@
 /** Each checkpoint fails its next step, so every learner meets about that report. It has to lead to the step's work. */
-import { CodeFrames, layOut } from "@workbook/diagram/internal";
+import { layOut, listOpeningRows } from "@workbook/diagram/internal";
 import type { GradeSettings } from "@workbook/grading";
 import type { Files } from "@workbook/grading/checkpoints";
 import { readLesson } from "@workbook/grading/course";
@@ -25,7 +25,9 @@ export async function readReport(feedback: Feedback, settings: GradeSettings): P
 }
 
 function listOpeningFiles(run: Trace): string[] {
-  const steps = layOut(run).rows[new CodeFrames(run).openingRow]?.steps ?? [];
+  const { rows } = layOut(run);
+  const [openingRow = -1] = listOpeningRows(run, rows);
+  const steps = rows.at(openingRow)?.steps ?? [];
   const lines = steps.flatMap((step) => run.steps[step]?.path ?? []);
   return [...new Set(lines.map(({ file }) => file))];
 }

@@ -72,7 +72,7 @@ function listWrongNodes(run: Trace): string[] {
 /** The indexes of the steps whose number isn't in the printed report. */
 function findHiddenSteps(run: Trace): number[] {
   const report = toText(run, { width, atMost: maxReportLines });
-  const numbers = new Set([...report.matchAll(/^ {0,4}[•✗]?(\d+)[ ▶]/gm)].map(([, number]) => Number(number)));
+  const numbers = new Set([...report.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number)));
   const starts = plainStarts(run.steps.map(({ choice }) => choice));
   return [...run.steps.keys()].filter((index) => !numbers.has(Math.max(0, index + 1 - starts)));
 }

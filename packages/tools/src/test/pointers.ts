@@ -52,27 +52,25 @@ function comparePointers(feedback: FixFeedback, run: Trace): string[] {
   // The violation has a cross in place of its bullet.
   const hasMark = (event: number) => screen.bullets.includes(event) || screen.crosses.includes(event);
   const hasSameMarks = marked.every(hasMark) && screen.bullets.every((event) => marked.includes(event));
+  const inOrder = marked.toSorted((left, right) => left - right);
 
   return [
     marked.length > maxMarkedEvents && `it marks ${marked.length} events`,
     !header.every((event) => marked.includes(event)) && `the header names ${header}, but the pages mark ${marked}`,
     header.some(hasCode) && !header.includes(marked[0]!) && `the header names ${header}, but ${marked[0]} is selected`,
     !hasSameMarks && `the terminal marks ${screen.bullets}, but the pages mark ${marked}`,
-    screen.selected !== marked[0] && `the terminal selects ${screen.selected}, but the pages select ${marked[0]}`,
-    `${screen.withCode}` !== `${marked}` && `the terminal shows the code of ${screen.withCode}, but marks ${marked}`,
+    `${screen.withCode}` !== `${inOrder}` && `the terminal shows the code of ${screen.withCode}, but marks ${marked}`,
   ].filter((problem) => problem !== false);
 }
 
 /** The numbers of the events that a learner sees singled out. */
 function readScreen(feedback: FixFeedback) {
   const text = stripVTControlCharacters(new FailureScreen({ feedback }).draw(window));
-  const findEvents = (pattern: RegExp) => [...text.matchAll(pattern)].map((match) => Number(match[1] ?? match[2]));
+  const findEvents = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, number]) => Number(number));
+  const [, codeEvents = ""] = /^(?:These lines|None of your code) ran in ([^.]+)/m.exec(text) ?? [];
   return {
-    bullets: findEvents(/^ *•(\d+)[ ▶]/gm),
-    crosses: findEvents(/^ *✗(\d+)[ ▶]/gm),
-    selected: findEvents(/^ *[•✗]?(\d+)▶/gm)[0],
-    withCode: findEvents(
-      / {2}event (\d+)(?: \(\d+ not shown\))?\s+\S+\.\w+s\b|^None of your code ran in event (\d+)/gm,
-    ),
+    bullets: findEvents(/^ *•(\d+) /gm),
+    crosses: findEvents(/^ *✗(\d+) /gm),
+    withCode: codeEvents.match(/\d+/g) ?? [],
   };
 }

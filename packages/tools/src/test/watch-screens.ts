@@ -61,7 +61,7 @@ function readScreens(root: string, record: RequirementRecord, sizes: readonly Si
     // The last row is reserved for the list of keyboard shortcuts.
     const room = { columns, rows: rows - 1 };
     const text = stripVTControlCharacters(screen.draw(room));
-    const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+)[ ▶]/gm)].map(([, number]) => Number(number));
+    const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number));
     const hasMarkedEvents = screen.run!.listMarkedEvents().every((number) => shownEvents.includes(number));
     return { name, columns, rows, hasMarkedEvents, defects: findDefects(text, feedback.failure, room) };
   });

@@ -5,7 +5,7 @@ import { readSource } from "@workbook/compiler/target";
 import { root, version } from "@workbook/course/internal/installation";
 import { printJson } from "@workbook/course/internal/json";
 import { findShownFailure, progressOf, readProgress } from "@workbook/course/internal/progress";
-import { CodeFrames } from "@workbook/diagram/internal";
+import { drawInOrder, layOut, listOpeningRows } from "@workbook/diagram/internal";
 import {
   bundleSubmission,
   replayCommand as commandToReplay,
@@ -43,7 +43,11 @@ export function replayCommand(): Command {
     .argument("<TOKEN|FILE|NN>", "a token (wb1.…), a file that contains one, or an exercise whose last grade failed")
     .argument("[REQUIREMENT]", "the failed requirement to replay (default: the one that the grade showed)")
     .option("--sample", "show a run of the exercise in which your code prints, even if nothing fails")
-    .option("--event [N]", "also show the lines that this event ran (default: the rule's last event)", parseStep)
+    .option(
+      "--event [N]",
+      "also show the lines that this event ran, in order (default: the rule's last event)",
+      parseStep,
+    )
     .option("--svg <FILE>", "write the diagram as a picture")
     .option("--html <FILE>", "write a page to step through the run")
     .option("--json", "print the result as JSON")
@@ -88,11 +92,14 @@ async function replay(name: string, requirement: string | undefined, options: Op
 function drawCode(trace: Trace, { event }: Options): string {
   if (event === undefined) return "";
 
-  const frames = new CodeFrames(trace);
-  const row = event === true ? frames.openingRow : frames.events.indexOf(event);
-  if (row < 0)
-    throw new Error(`this run has no event ${event}; choose one up to ${frames.events.at(-1)}, or 0 for the start`);
-  return `\n${frames.draw(row, readColumns(), paint).join("\n")}\n`;
+  const { rows } = layOut(trace);
+  const [openingRow = -1] = listOpeningRows(trace, rows);
+  const row = event === true ? rows.at(openingRow) : rows.find(({ number = 0 }) => number === event);
+  const lastEvent = rows.at(-1)?.number ?? 0;
+  if (!row) throw new Error(`this run has no event ${event}; choose one up to ${lastEvent}, or 0 for the start`);
+
+  const lines = drawInOrder(trace, row, readColumns()).map((line) => line.toString(paint));
+  return `\n${lines.join("\n")}\n`;
 }
 
 /** A run in which the code prints, or else one without faults. */

@@ -17,6 +17,8 @@ export interface FailureReport {
   readonly feedback: FixFeedback;
   /** The exercise's whole grade; absent while that is still running. */
   readonly records?: readonly RequirementRecord[] | undefined;
+  /** Where the graded files are; see `locateSources`. */
+  readonly folder?: string | undefined;
   /** True if only some requirements were graded. */
   readonly isPartial?: boolean;
   /** True if the exercise's name has been printed already. */
@@ -46,7 +48,7 @@ export class FailureScreen {
     this.report = report;
     this.failure = report.feedback.failure;
     const { run } = this.failure.record;
-    this.run = before?.run?.trace === run ? before?.run : run && new CompactRun(run);
+    this.run = before?.run?.trace === run ? before?.run : run && new CompactRun(run, report.folder);
   }
 
   /** Shows as many extras as fit without shortening the run. */

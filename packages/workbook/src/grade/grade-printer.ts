@@ -15,7 +15,8 @@
 import { describeHiddenPoints } from "@workbook/course/internal/hidden-points-note";
 import { isHandout, root } from "@workbook/course/internal/installation";
 import { findTypeErrors, pickTypeErrors, type TypeProblem } from "@workbook/course/internal/type-errors";
-import { type GradeSettings, type RequirementRecord, readExercise, targetIn } from "@workbook/grading";
+import { type GradeSettings, type RequirementRecord, readExercise, type Target, targetIn } from "@workbook/grading";
+import { locateSources } from "@workbook/grading/course";
 import type { Feedback, FixFeedback } from "@workbook/grading/feedback";
 import type { GradeRun } from "@workbook/grading/run";
 import { isLearnerWork } from "@workbook/grading-core";
@@ -217,13 +218,17 @@ export class GradePrinter implements GradeListener {
     if (!feedback?.failure) return this.host.write(`\n${message}\n`);
 
     const { failure } = feedback;
-    const target = targetIn(this.settings, failure.record.exercise, failure.record.target);
+    const target = this.findTarget(failure.record);
     if (this.fitsScreen(feedback)) {
       const footer = `${pointersText(failure, target)}\n${message}`;
       this.host.write(`${this.drawScreen({ feedback, hasNameAbove: true }, footer)}\n`);
     } else {
       this.host.write(`${indented(runPointers(failure.record, target).join("\n"), 2)}\n\n${message}\n`);
     }
+  }
+
+  private findTarget({ exercise, target }: Subject): Target {
+    return targetIn(this.settings, exercise, target);
   }
 
   /** The current exercise's failures whose details `--all` has printed. */
@@ -241,7 +246,9 @@ export class GradePrinter implements GradeListener {
     const { columns, rows } = readSize();
     // One row is left for the prompt.
     const room = { columns, rows: rows - 1 - countRows(footer) };
-    return `${new FailureScreen(report).draw(room)}\n${footer}`;
+    const { record } = report.feedback.failure;
+    const folder = locateSources(root, record.exercise, this.findTarget(record));
+    return `${new FailureScreen({ ...report, folder }).draw(room)}\n${footer}`;
   }
 
   /** True if every requirement is listed. A failure isn't shown early then, because it would interrupt the list. */
@@ -252,7 +259,7 @@ export class GradePrinter implements GradeListener {
   /** Prints the failure as scrolling text. If one was printed early, this prints again only if the text has changed. */
   private printFailure(feedback: Feedback): void {
     const isInTerminal = this.host.isLive && process.stdout.isTTY;
-    const text = failureText(feedback, isInTerminal);
+    const text = feedback.failure ? failureText(feedback, this.findTarget(feedback.failure.record), isInTerminal) : "";
     if (text === "" || text === this.printedFailure) return;
 
     this.clearLiveText();

@@ -19,7 +19,7 @@ import { CompactRun } from "@workbook/diagram/compact";
 import { describeEvidence } from "@workbook/diagram/internal";
 import { printAnomaly } from "@workbook/diagram/internal/anomaly";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
-import { readLesson, shortName, stateFolder } from "@workbook/grading/course";
+import { locateSources, readLesson, shortName, stateFolder } from "@workbook/grading/course";
 import {
   type Explanation,
   explain,
@@ -211,20 +211,21 @@ export function headingText({ verdict, record }: Explanation): string {
  * @param isInWindow true in a terminal, where the top of a long report scrolls out of view. The opening then comes
  *   after the run instead of before it.
  */
-export function failureText({ failure }: Feedback, isInWindow = false): string {
+export function failureText({ failure }: Feedback, target: Target, isInWindow = false): string {
   if (!failure) return "";
 
   const opening = [headingText(failure), ...openingLines(failure, 2)].join("\n");
-  const drawings = drawRunAndCode(failure);
+  const drawings = drawRunAndCode(failure, target);
   const paragraphs = isInWindow ? [...drawings, opening] : [opening, ...drawings];
   const body = paragraphs.filter(Boolean).join("\n\n");
   return `\n${indented(body, 2)}\n\n${joinIndented(adviceLines(failure), 2)}`;
 }
 
-function drawRunAndCode({ record: { run } }: Explanation): string[] {
+function drawRunAndCode({ record: { exercise, run } }: Explanation, target: Target): string[] {
   if (!run) return [];
 
-  const code = new CompactRun(run).drawDetails(Math.max(40, readColumns() - 2), maxReportLines, paint);
+  const compact = new CompactRun(run, locateSources(root, exercise, target));
+  const code = compact.drawDetails(Math.max(40, readColumns() - 2), maxReportLines, paint);
   return [drawRun(run, 2, maxReportLines), code.join("\n")];
 }
 
@@ -279,7 +280,10 @@ function followUpLines(failure: Explanation, { records, target, typeErrors }: Ex
 
 /** An exercise's whole report at once. */
 export function gradeText(result: Omit<ExerciseResult, "exercise">, typeErrors: readonly string[] = []): string {
-  return failureText(result.feedback) + closingText({ ...result, typeErrors, score: scoreText(result.records) });
+  return (
+    failureText(result.feedback, result.target) +
+    closingText({ ...result, typeErrors, score: scoreText(result.records) })
+  );
 }
 
 /** Says why a grade that is still running takes longer than usual. */

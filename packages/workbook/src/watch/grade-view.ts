@@ -3,11 +3,11 @@
 import { root } from "@workbook/course/internal/installation";
 import { describeEnding } from "@workbook/course/internal/next-exercise";
 import { findTypeErrorsInBackground, pickTypeErrors, type TypeProblem } from "@workbook/course/internal/type-errors";
-import type { GradeSettings, RequirementRecord } from "@workbook/grading";
-import { readExercise } from "@workbook/grading/course";
+import { type GradeSettings, type RequirementRecord, targetIn } from "@workbook/grading";
+import { locateSources, readExercise } from "@workbook/grading/course";
 import type { Feedback } from "@workbook/grading/feedback";
 import { isLearnerWork } from "@workbook/grading-core";
-import { describePoints, FailureScreen } from "../grade/failure-screen.ts";
+import { describePoints, type FailureReport, FailureScreen } from "../grade/failure-screen.ts";
 import type { FinishedGrade, GradeListener } from "../grade/grade-listener.ts";
 import type { OnceOptions } from "../grade/grade-once.ts";
 import { formatGrade } from "../grade/grade-printer.ts";
@@ -196,11 +196,15 @@ export class GradeView implements GradeListener {
     const isFitted = feedback?.next === "fix" && !needsFullReport;
 
     const isPartial = options.requirement !== undefined;
-    this.failureScreen = isFitted
-      ? new FailureScreen({ feedback, records, isPartial, warnings: this.listWarnings() }, this.failureScreen)
-      : undefined;
+    this.failureScreen = isFitted ? this.createScreen({ feedback, records, isPartial }) : undefined;
     this.drawn.clear();
     this.onChange();
+  }
+
+  private createScreen(report: FailureReport): FailureScreen {
+    const { exercise, target } = report.feedback.failure.record;
+    const folder = locateSources(root, exercise, targetIn(this.settings, exercise, target));
+    return new FailureScreen({ ...report, folder, warnings: this.listWarnings() }, this.failureScreen);
   }
 
   private listWarnings(): string[] {
