@@ -66,10 +66,11 @@ function testIn(form: CourseForm): void {
       "What does your coordinator count?",
     ])
       expect(out).toContain(words);
-    const tests: { title: string; status: string; ancestorTitles: string[] }[] = JSON.parse(
+    const tests: { title: string; status: string; ancestorTitles: string[]; failureMessages: string[] }[] = JSON.parse(
       readFileSync(join(home, "vitest.json"), "utf8"),
     ).testResults[0].assertionResults;
     expect(tests.map(({ ancestorTitles }) => ancestorTitles[0]!.replace("Step ", "")[0]).join("")).toBe("11122345HHH");
+    expect(tests.find(({ status }) => status === "failed")?.failureMessages[0]).toContain("this.ctx.decide(decision);");
     workbook("grade", "01", "--json", "grade.json");
     const [graded] = (JSON.parse(readFileSync(join(home, "grade.json"), "utf8")) as Report).exercises;
     expect(new Map(tests.map(({ title, status }) => [title.split(":")[0], status]))).toEqual(

@@ -38,12 +38,13 @@ import { readExercise, shortName } from "../course/exercise.ts";
 import { findScoredIds, isScored } from "../course/test-files.ts";
 import { withCitedSteps } from "../feedback/citation.ts";
 import { failedToLoad } from "../feedback/feedback.ts";
+import { addPathsAsGraded } from "../run/add-paths.ts";
 import { createRunnableCases, type RunnableCase } from "../run/own-requirements.ts";
 import { hiddenFiles } from "../run/requirement-files.ts";
 import { sendHeartbeat } from "../run/watchdog.ts";
+import { describeFailure } from "../text/failure-text.ts";
 import { describeTodo } from "../text/report-text.ts";
 import { type Evidence, evidenceOf } from "./evidence.ts";
-import { describeFailure } from "./failure-text.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -186,7 +187,7 @@ async function runAsTest(
   for (const { kind, message, picture } of shown)
     await context.annotate(message, kind, ...(picture ? [toAttachment(picture)] : []));
 
-  if (record.status !== "passed") throw toError(testCase, record, suite);
+  if (record.status !== "passed") throw await toError(testCase, record, suite);
 }
 
 /** Turns a failed `expect.soft` into an exception. It doesn't throw by itself, so the requirement would still pass. */
@@ -200,15 +201,20 @@ function withSoftFailures(body: RequirementBody, { task }: TestContext): Require
 }
 
 /** In a terminal, the failures of later steps are brief, so that the run of the current step stays in view. */
-function toError({ settings, graded }: TestCase, record: RequirementRecord, suite: number): Error {
+async function toError({ settings, graded }: TestCase, record: RequirementRecord, suite: number): Promise<Error> {
   const openSuite = openSuites.get(record.target) ?? suite;
-  const text = describeFailure(settings.root, record, graded.target);
   const property = record.run?.violation?.property;
-  if (openSuite >= suite || failedToLoad(record)) return withoutStack(text, property);
+  const describeInFull = async () => {
+    // Outside an exercise's own project, the grader reads only the record, so a replay would be wasted.
+    const run =
+      record.run && inject("groupsByStep") ? await addPathsAsGraded(record.run, record, settings) : record.run;
+    return describeFailure(settings.root, { ...record, run }, graded.target);
+  };
+  if (openSuite >= suite || failedToLoad(record)) return withoutStack(await describeInFull(), property);
 
   const remark = `This requirement comes after step ${openSuite + 1}, which doesn't pass yet.`;
   const showsEveryRun = settings.runsAt !== undefined || !isLearnerWork(graded.target);
-  if (showsEveryRun) return withoutStack(`${text}\n\n${remark}`, property);
+  if (showsEveryRun) return withoutStack(`${await describeInFull()}\n\n${remark}`, property);
 
   const command = `npm run grade -- ${shortName(settings.root, record.exercise)} --all`;
   // Vitest prints errors with the same stack only once, below the names of all their tests.
