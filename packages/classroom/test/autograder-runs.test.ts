@@ -23,7 +23,9 @@ const isHeld = probes.some(({ level, available }) => available && level !== "D")
 const source = (name: string) => readFileSync(join(root, "solutions", task, "src", name), "utf8");
 const right = { "shop.ts": source("shop.ts"), "customer.ts": source("customer.ts") };
 const broken = { ...right, "shop.ts": "export class Shop {" };
-const wrong = { ...right, "shop.ts": readFileSync(join(root, "exercises", task, "starter", "shop.ts"), "utf8") };
+/** A duplicate of the first order shows the bug, and a second order leads to the `todo`. */
+const unfinishedShop = right["shop.ts"].replace("add(id);", 'delete(id);\nif (id > 1) todo("more orders");');
+const wrong = { ...right, "shop.ts": `import { todo } from "@workbook/harness";\n${unfinishedShop}` };
 
 /**
  * A class whose deadline has passed. Lateness costs nothing where the platform does not tell when it received the work.
@@ -71,8 +73,22 @@ describe.runIf(isHeld)("an autograder grades right, wrong, broken and missing wo
       return JSON.parse(read(home, "results", "results.json"));
     };
     expect(results({})).toMatchObject({ score: 0, output: expect.stringContaining("Nothing was submitted.") });
-    expect(results(right)).toMatchObject({ score: 100 });
-    expect(results(wrong).score).toBeLessThan(100);
+    const passed = results(right);
+    expect(passed).toMatchObject({ score: 100 });
+    expect(passed.tests[0].output).toMatch(/^Checked every schedule /);
+
+    const { score, tests } = results(wrong);
+    const [todo, bug] = tests.map(({ output }: { output: string }) => output);
+    expect(score).toBeLessThan(100);
+    expect(bug).toMatch(/^✗ The shop shipped order 1 twice\nWhat must hold: \w.* \(rule 1.*\nIn this run, /);
+    expect(bug).toContain("The network duplicates order 1.");
+    expect(bug).toContain("this.shipped.delete(id);");
+    expect(bug).not.toContain("npm run");
+    expect(todo).toMatch(/^To do: shop\.ts:\d+: more orders/);
+
+    // The score stands if drawing dies, as it would for lack of memory.
+    const reportProcess = "grader/packages/classroom/src/autograder/run/report-process.ts";
+    writeFiles(source, { [reportProcess]: 'process.kill(process.pid, "SIGKILL");' });
     expect(results(broken)).toMatchObject({ score: 0, output: expect.stringContaining("shop.ts:1") });
   });
 

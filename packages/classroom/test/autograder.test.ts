@@ -82,7 +82,7 @@ describe("an archive", () => {
     const installed = Object.keys(JSON.parse(String(manifest)).dependencies);
     const { metafile } = await build({
       absWorkingDir: join(import.meta.dirname, "../src"),
-      entryPoints: ["autograder/run/main.ts", "grade/job-process.ts"],
+      entryPoints: ["autograder/run/main.ts", "autograder/run/report-process.ts", "grade/job-process.ts"],
       bundle: true,
       packages: "external",
       format: "esm",

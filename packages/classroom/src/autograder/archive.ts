@@ -122,9 +122,11 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
     }),
   ];
   const isOwnTestSource = matchOwnFiles(root, task, { includesUnused: true });
+  // The lesson has the texts of the rules that a failure cites.
+  const isLesson = (path: string) => path === `exercises/${task}/README.md`;
   const paths = parts
     .flatMap((part) => filesBelow(root, part))
-    .filter((path) => !/\.(md|d\.ts)$/.test(path) && !isOwnTestSource(path));
+    .filter((path) => isLesson(path) || !(/\.(md|d\.ts)$/.test(path) || isOwnTestSource(path)));
 
   // Grading compiles the main module of every package that these exercises depend on, so include those modules.
   const exercises = exerciseIds(root).filter((id) => folders.includes(`exercises/${id}`));
@@ -132,7 +134,7 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
     ...programs,
     ...exercises.flatMap((id) => listDependencyEntries(root, id)),
     ...folders.flatMap((folder) => furtherEntries[folder] ?? []),
-    ...paths.filter((path) => path.startsWith(`exercises/${task}/`)),
+    ...paths.filter((path) => path.startsWith(`exercises/${task}/`) && !isLesson(path)),
   ];
   const modules = [...readLoadedModules(root, entries)]
     .filter(([path]) => path.startsWith("packages/"))

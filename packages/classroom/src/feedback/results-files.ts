@@ -1,10 +1,12 @@
 /**
  * Renders one submission's results, as its student may see them, for Gradescope, PrairieLearn and GitHub. The
  * `…Results` functions build the plain formats for a class's exports. The `…File` functions are for autograders: they
- * add explanations, and hide more before the deadline.
+ * add explanations and reports, and hide more before the deadline.
  */
+import { printable } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";
-import { createFeedback, type Lesson, listCauseLines } from "@workbook/grading/feedback";
+import { describeProof } from "@workbook/grading/feedback";
+import { grouped } from "@workbook/intake";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -32,8 +34,26 @@ export function isConcealed(settings: ClassSettings, record: VisibleRecord): boo
 /** Replaces all concealed records with one that sums their points, so that the total still matches the grade. */
 export function visibleRecords(settings: ClassSettings, records: readonly RequirementRecord[]): VisibleRecord[] {
   const concealedRecords = records.filter((record) => isConcealed(settings, record));
-  const openRecords = records.filter((record) => !isConcealed(settings, record));
+  const openRecords = records
+    .filter((record) => !isConcealed(settings, record))
+    .map((record) => ({ ...record, coverage: describeCoverage(record) }));
   return concealedRecords.length === 0 ? openRecords : [...openRecords, sumConcealed(concealedRecords)];
+}
+
+/** Says in plain words what a pass has checked. Graded tests have no scopes, and a stored result may lack them. */
+function describeCoverage(record: RequirementRecord): string {
+  if (!record.scopes) return record.coverage;
+  return record.status === "passed" ? describeProof(record) : "";
+}
+
+/** A result, with the settings that say what its student may see of it. */
+interface StudentView {
+  readonly settings: ClassSettings;
+  readonly result: Result | undefined;
+}
+
+export function listOpenRecords({ settings, result }: StudentView): RequirementRecord[] {
+  return result?.records.filter((record) => !isConcealed(settings, record)) ?? [];
 }
 
 export function sumConcealed(concealedRecords: readonly RequirementRecord[]): VisibleRecord {
@@ -122,13 +142,39 @@ export interface GradedSubmission {
   readonly submission: CollectedSubmission;
   readonly grade: Grade;
   readonly result: Result | undefined;
-  /** For the rule and the hint of the failure to fix. */
-  readonly lesson?: Lesson;
+  /** The reports on the requirements that don't pass, by id. The first is the last to be left out. */
+  readonly reports?: ReadonlyMap<string, string>;
 }
 
 /** Shown when grading failed. The details go only to the instructor. */
 const noVerdict =
   "Your submission was received but could not be graded. This doesn't reflect on your code and costs you no points. Your instructor can regrade it.";
+
+/** PrairieLearn accepts at most 1 MB of results, and a character of a diagram takes three bytes. */
+const maxReportsChars = 200_000;
+/** The limit per message, cell or paragraph. Escaping it for GitHub can turn each character into eight. */
+const maxTextChars = 2_000;
+
+/** Chooses the reports that the student may see, and that fit. Another failure gets a note on why it has none. */
+function fitReports(reports: GradedSubmission["reports"] = new Map(), view: StudentView, maxChars: number) {
+  const records = listOpenRecords(view);
+  const kept = new Map<string, string>();
+  const notes = new Map<string, string>();
+
+  let room = maxChars;
+  for (const [id, report] of reports) {
+    if (!records.some((record) => record.id === id)) continue;
+
+    if (report.length <= room) {
+      room -= report.length;
+      kept.set(id, report);
+    } else notes.set(id, "The report is left out, because the results would be too long.");
+  }
+
+  for (const { id, status, run } of records)
+    if (status === "failed" && run && !reports.has(id)) notes.set(id, "The failing run couldn't be drawn.");
+  return { kept, notes };
+}
 
 /** Builds `results.json` for Gradescope, which hides and reveals requirements by its own clock. */
 export function gradescopeFile(graded: GradedSubmission | undefined, settings: ClassSettings): object {
@@ -141,6 +187,7 @@ export function gradescopeFile(graded: GradedSubmission | undefined, settings: C
   const { tests, output, score: exactScore, ...results } = gradescopeResults(grade, result, settings);
   const score = roundPoints(exactScore);
   const isShown = (visibility: string) => policy === "all" || (policy === "visible" && visibility === "visible");
+  const { kept, notes } = fitReports(graded.reports, { settings, result }, maxReportsChars);
 
   return {
     ...results,
@@ -149,11 +196,17 @@ export function gradescopeFile(graded: GradedSubmission | undefined, settings: C
     output: joinParts("\n", policy === "points" && `${score} of 100 points`, explainOutcome(graded), result && output),
     // The text can quote code such as `Node<Order>`, which other formats take for HTML.
     output_format: "text",
-    tests: tests.map((test) => ({ ...test, visibility: isShown(test.visibility) ? "visible" : "after_due_date" })),
+    test_output_format: "text",
+    // A report goes into its own test, and is hidden with it. The output above is always visible.
+    tests: tests.map((test) => ({
+      ...test,
+      output: kept.get(test.number) ?? joinParts("\n", truncate(test.output, maxTextChars), notes.get(test.number)),
+      visibility: isShown(test.visibility) ? "visible" : "after_due_date",
+    })),
   };
 }
 
-/** The limit per text field. PrairieLearn accepts at most 1 MB of results. */
+/** The limit for the text on the whole submission. */
 const maxPrairieLearnChars = 10_000;
 
 /** Builds `results.json` for PrairieLearn, which shows students everything in it. */
@@ -164,19 +217,22 @@ export function prairieLearnFile(graded: GradedSubmission | undefined, settings:
   if (graded?.grade.status !== "graded")
     return { gradable: false, message: graded ? shorten(explainOutcome(graded)) : noVerdict };
 
-  const view = visibleAt(now, graded, settings);
+  const view = visibleAt(now, graded.grade.task, graded.result, settings);
   const { tests, ...results } = prairieLearnResults(graded.grade, view.result, view.settings);
+  const { kept, notes } = fitReports(graded.reports, view, maxReportsChars);
   return {
     ...results,
     output: shorten(explainOutcome(graded)),
-    tests: tests.map((test) => ({ ...test, message: shorten(test.message), output: shorten(test.output) })),
+    tests: tests.map((test) => ({
+      ...test,
+      message: truncate(test.message, maxTextChars),
+      output: kept.get(test.name) ?? joinParts("\n", truncate(test.output, maxTextChars), notes.get(test.name)),
+    })),
   };
 }
 
 /** GitHub's limit is 65,536. */
 const maxCommentChars = 60_000;
-/** The limit per cell or paragraph. Escaping can turn each character into eight. */
-const maxTextChars = 2_000;
 
 /**
  * Renders the files for GitHub, by name: a Markdown comment for the student's commit, the commit status and its
@@ -190,22 +246,14 @@ export function githubFiles(graded: GradedSubmission | undefined, settings: Clas
 
   const { grade, result } = graded;
   const points = `${Math.round((grade.final / grade.worth) * 10_000) / 100} of 100 points`;
-  const view = visibleAt(now, graded, settings);
-  const rows = visibleRecords(view.settings, view.result?.records ?? []).map(
-    ({ title, points, outOf, message }) => `| ${escapeCell(title)} | ${points} of ${outOf} | ${escapeCell(message)} |`,
-  );
-  const table = rows.length === 0 ? [] : ["| requirement | points | |\n| --- | --- | --- |", ...rows];
-
-  const openRecords = view.result?.records.filter((record) => !isConcealed(view.settings, record)) ?? [];
-  const advice = graded.lesson ? describeFailureToFix(graded.lesson, openRecords) : [];
-
-  const heading = `**${grade.task}: ${points}**\n`;
+  const view = visibleAt(now, grade.task, result, settings);
   const isFull = grade.final >= grade.worth;
   const failedIds = result?.records.filter(({ status }) => status !== "passed").map(({ id }) => id);
   const explanation = joinParts("\n", describeScaling(result?.records ?? []), explainOutcome(graded));
+  const summary = joinParts("\n\n", `**${grade.task}: ${points}**`, escapeMarkdown(explanation), renderTable(view));
 
   return {
-    "comment.md": joinWithinLimit([heading, escapeMarkdown(explanation), "", ...advice, ...table]),
+    "comment.md": joinParts("\n\n", summary, ...renderReports(graded, view, maxCommentChars - summary.length)),
     state: isFull ? "success" : "failure",
     // `grade.sh` reads this time, and regrades the commit once it has passed.
     description: isFull || !view.moreAfter ? points : `${points}, more after ${view.moreAfter.replace(/\.\d+/, "")}`,
@@ -213,22 +261,51 @@ export function githubFiles(graded: GradedSubmission | undefined, settings: Clas
   };
 }
 
-/** The failure that `npm run grade` would show, as paragraphs: its three lines, and its hint. */
-function describeFailureToFix(lesson: Lesson, records: readonly RequirementRecord[]): string[] {
-  const { next, failure } = createFeedback(lesson, records);
-  if (next !== "fix" || describeLoadFailure(records)) return [];
+/** Each requirement's points. Their messages are left out if they would take more than half of the comment. */
+function renderTable({ settings, result }: StudentView): string {
+  const records = visibleRecords(settings, result?.records ?? []);
+  if (records.length === 0) return "";
 
-  const lines = [{ label: "To fix:", text: failure.headline }, ...listCauseLines(failure)];
-  return lines.map(({ label, text }) => `${label && `**${label}** `}${escapeCell(text)}\n`);
+  const render = (describe: (record: VisibleRecord) => string) => {
+    const rows = records.map((record) => [record.title, `${record.points} of ${record.outOf}`, describe(record)]);
+    const lines = rows.map((cells) => `| ${cells.map(escapeCell).join(" | ")} |`);
+    return ["| requirement | points | |", "| --- | --- | --- |", ...lines].join("\n");
+  };
+  const table = render(({ message, coverage }) => message || coverage);
+  return table.length <= maxCommentChars / 2 ? table : `${render(() => "")}\n\nThe rest is too long for a comment.`;
 }
 
-function joinWithinLimit(lines: readonly string[]): string {
-  let length = 0;
-  const head = lines.filter((line) => {
-    length += line.length + 1;
-    return length <= maxCommentChars;
-  });
-  return joinParts("\n", head.join("\n"), head.length < lines.length && "\nThe rest is too long for a comment.");
+/** A section for each report that fits, and then the notes on the others. */
+function renderReports({ reports = new Map() }: GradedSubmission, view: StudentView, maxChars: number): string[] {
+  const titles = new Map(listOpenRecords(view).map(({ id, title }) => [id, escapeCell(title)]));
+  const shown = [...reports].filter(([id]) => titles.has(id));
+
+  // One `todo` or one error often stops many requirements, and is only worth showing once.
+  const sections = new Map<string, string>();
+  for (const [report, entries] of grouped(shown, ([, report]) => report)) {
+    const [first = "", ...others] = entries.map(([id]) => id);
+    const rest = others.length > 0 ? ` (and ${others.length} more)` : "";
+    sections.set(first, `### ${titles.get(first)}${rest}\n\n${toCodeBlock(report)}`);
+    for (const id of others) sections.set(id, "");
+  }
+
+  const { kept, notes } = fitReports(sections, view, maxChars);
+  const remarks = [...grouped([...notes], ([, note]) => note)].map(
+    ([note, entries]) => `${escapeCell(entries.map(([id]) => id).join(", "))}: ${note}`,
+  );
+  return [...kept.values(), ...remarks];
+}
+
+/** Only a line of at least as many backticks ends a fence, and GitHub finds no mentions or links inside. */
+function toCodeBlock(text: string): string {
+  const longestRun = text.match(/`+/g)?.reduce((longest, { length }) => Math.max(longest, length), 0) ?? 0;
+  const fence = "`".repeat(Math.max(3, longestRun + 1));
+  return `${fence}text\n${toPlainText(text)}\n${fence}`;
+}
+
+/** Replaces the control characters with which a text could change its color or direction, but keeps its lines. */
+export function toPlainText(text: string): string {
+  return text.split("\n").map(printable).join("\n");
 }
 
 function escapeCell(text: string): string {
@@ -240,7 +317,7 @@ function escapeCell(text: string): string {
  * references, so only a zero-width space stops it.
  */
 function escapeMarkdown(text: string): string {
-  return truncate(text, maxTextChars).replace(/[\\`*_{}[\]<>&~]|[@#]|:(?=\/\/)|\bwww(?=\.)/gi, (match) =>
+  return toPlainText(truncate(text, maxTextChars)).replace(/[\\`*_{}[\]<>&~$]|[@#]|:(?=\/\/)|\bwww(?=\.)/gi, (match) =>
     /[@#:w]/i.test(match) ? `${match}&#8203;` : `&#${match.charCodeAt(0)};`,
   );
 }
@@ -275,8 +352,8 @@ export function describeLoadFailure([first, ...others]: readonly RequirementReco
  * Hides what students may not see yet: while anybody is still on time, platforms show only what `showBeforeDeadline`
  * allows. `moreAfter` is when they may see more, if ever.
  */
-function visibleAt(now: number, { grade, result }: GradedSubmission, settings: ClassSettings) {
-  const lastDeadline = findLastOnTime(settings, grade.task);
+export function visibleAt(now: number, task: string, result: Result | undefined, settings: ClassSettings) {
+  const lastDeadline = findLastOnTime(settings, task);
   const policy = now > lastDeadline ? "all" : (settings.showBeforeDeadline ?? "visible");
   const hidesNothingMore = policy === "all" || (policy === "visible" && settings.showHiddenRequirements === false);
   if (hidesNothingMore) return { settings, result };

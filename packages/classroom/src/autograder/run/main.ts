@@ -7,18 +7,22 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exerciseIds, findRoot, type SandboxLevel } from "@workbook/grading";
-import { readLesson, versionOf } from "@workbook/grading/course";
+import { versionOf } from "@workbook/grading/course";
 import { type CollectedSubmission, collectOne, openSource, readData, readStarter, zoneOf } from "@workbook/intake";
 import { latePolicyOf } from "@workbook/intake/internal";
+import type { GradedSubmission } from "../../feedback/results-files.ts";
 import { computeGrade, roundPoints } from "../../grade/make-gradebook.ts";
 import { chooseLevel, createResult, type Job, Pool } from "../../grade/pool.ts";
 import type { Result } from "../../grade/results.ts";
 import { applyWeights } from "../../grade/weights.ts";
+import { drawReports } from "./draw-reports.ts";
 import { adapters, classRulesSchema, type Platform, restrictFolders, rulesFile } from "./platforms.ts";
 
 const reserveSeconds = 20;
 /** The wall-clock timeout for one response from the submission. Platforms give a container only half a CPU. */
 const responseTimeoutMs = 20_000;
+/** How long a student waits for the reports, once the score is known. */
+const maxReportsMs = 60_000;
 
 const [platform, ...argv] = process.argv.slice(2);
 const root = findRoot(import.meta.dirname);
@@ -48,18 +52,18 @@ try {
       ? await gradeBeforeTimeout({ key: submission.hash, task, dir }, level)
       : undefined;
   const grade = computeGrade(submission, { settings, resultOf: () => result })!;
-  adapter.write({
-    submission,
-    grade,
-    result: applyWeights(result, settings.tasks[task]?.weights),
-    lesson: readLesson(root, task),
-  });
+  const graded = { submission, grade, result: applyWeights(result, settings.tasks[task]?.weights) };
+  adapter.write(graded);
 
   log(...submission.problems, result?.sentence ?? "", `${grade.status}: ${roundPoints(grade.points)} of 100 points`);
   if (grade.status === "fault")
     log(
       "If the reason is a lack of memory or time, give the container more memory and processors. Then grade this work again.",
     );
+
+  // The score is saved, so nothing that goes wrong from here on can cost it.
+  if (result?.verdict === "graded")
+    await addReports(graded, result, level).catch(({ message }) => log(`The results have no reports: ${message}`));
 } catch (error) {
   // The exit code stays 0: PrairieLearn would not read the results otherwise.
   log(`Nothing was graded: ${(error as Error).message}`);
@@ -93,7 +97,7 @@ async function collectSubmission(): Promise<CollectedSubmission> {
 
 /** Gives up before the platform's own timeout, which would show the student a 0. */
 async function gradeBeforeTimeout(job: Job, level: SandboxLevel): Promise<Result> {
-  const jobMs = (adapter.seconds - reserveSeconds) * 1000 - performance.now();
+  const jobMs = measureTimeLeftMs();
   const pool = new Pool({ root, version: versionOf(root), level, responseTimeoutMs, jobMs, skipsPaths: true }, 1);
 
   const timer = setTimeout(() => pool.end(), jobMs);
@@ -106,6 +110,21 @@ async function gradeBeforeTimeout(job: Job, level: SandboxLevel): Promise<Result
     result ??
     createResult(job, { kind: "unanswered", code: "job-timed-out", sentence }, { level, attempts: 1, elapsedMs: jobMs })
   );
+}
+
+/**
+ * Writes the results again, with a report on each failure that the student may see.
+ *
+ * @param result the result without weights, because a failure reads the same whatever it's worth
+ */
+async function addReports(graded: GradedSubmission, result: Result, level: SandboxLevel): Promise<void> {
+  const request = { root, task, dir, level, records: adapter.listShown(result) };
+  const reports = await drawReports(request, Math.min(maxReportsMs, measureTimeLeftMs()));
+  adapter.write({ ...graded, reports });
+}
+
+function measureTimeLeftMs(): number {
+  return Math.max(0, (adapter.seconds - reserveSeconds) * 1000 - performance.now());
 }
 
 /** Writes to the log, which only instructors read. */

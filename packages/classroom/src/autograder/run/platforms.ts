@@ -1,6 +1,7 @@
 /** Adapters for autograding platforms: where each puts the submission, what results it expects, and its timeout. */
 import { chmodSync, existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { RequirementRecord } from "@workbook/grading";
 import {
   type ClassSettings,
   classSettingsSchema,
@@ -10,7 +11,16 @@ import {
   studentSchema,
 } from "@workbook/intake/internal";
 import * as z from "zod";
-import { type GradedSubmission, githubFiles, gradescopeFile, prairieLearnFile } from "../../feedback/results-files.ts";
+import {
+  type GradedSubmission,
+  githubFiles,
+  gradescopeFile,
+  listOpenRecords,
+  prairieLearnFile,
+  toPlainText,
+  visibleAt,
+} from "../../feedback/results-files.ts";
+import type { Result } from "../../grade/results.ts";
 
 /** A platform, as the command line names it. */
 export type Platform = "gradescope" | "prairielearn" | "github";
@@ -41,6 +51,8 @@ export interface PlatformAdapter {
   readonly private: readonly string[];
   /** The platform's timeout. */
   readonly seconds: number;
+  /** The records whose reports go into the results. */
+  listShown(result: Result): RequirementRecord[];
   /** Writes the results, or with `undefined` the fallback for work that couldn't be graded. */
   write(outcome: GradedSubmission | undefined): void;
 }
@@ -56,25 +68,34 @@ export const adapters: Readonly<Record<Platform, (rules: ClassRules, ...argv: st
       receivedAt: createdAt?.toISOString(),
       private: ["source", "results", "submission"].map((name) => join(home, name)),
       seconds: (rules.timeoutMinutes ?? 10) * 60,
+      listShown: (result) => listOpenRecords({ settings, result }),
       write: (outcome) => writeResults(home, gradescopeFile(outcome, settings)),
     };
   },
   // PrairieLearn applies late penalties itself.
   prairielearn({ settings }, home = "/grade") {
-    const write: PlatformAdapter["write"] = (outcome) =>
-      writeResults(home, prairieLearnFile(outcome, settings, Date.now()));
-    return { from: join(home, "student"), settings, private: [home], seconds: 600, write };
+    const { now, listShown } = freezeClock(settings);
+    const write: PlatformAdapter["write"] = (outcome) => writeResults(home, prairieLearnFile(outcome, settings, now));
+    return { from: join(home, "student"), settings, private: [home], seconds: 600, listShown, write };
   },
   // The dates of commits can be forged, so lateness is left to `class`.
   github({ settings }, from, results) {
     if (from === undefined || results === undefined) throw new Error("name the archive, and a folder for the results");
+
+    const { now, listShown } = freezeClock(settings);
     const write: PlatformAdapter["write"] = (outcome) => {
-      for (const [name, text] of Object.entries(githubFiles(outcome, settings, Date.now())))
+      for (const [name, text] of Object.entries(githubFiles(outcome, settings, now)))
         saveFile(join(results, name), `${text}\n`);
     };
-    return { from, settings, private: [results, dirname(from)], seconds: 900, write };
+    return { from, settings, private: [results, dirname(from)], seconds: 900, listShown, write };
   },
 };
+
+/** One moment decides what the student sees, even if the deadline passes while the reports are drawn. */
+function freezeClock(settings: ClassSettings) {
+  const now = Date.now();
+  return { now, listShown: (result: Result) => listOpenRecords(visibleAt(now, result.task, result, settings)) };
+}
 
 const metadataSchema = z.object({
   created_at: z.string().pipe(z.coerce.date()),
@@ -110,7 +131,7 @@ const unstorableChars = /\p{Surrogate}|[\0\ufffe\uffff]/gu;
 
 function writeResults(home: string, results: object): void {
   const sanitize = (_: string, value: unknown) =>
-    typeof value === "string" ? value.replace(unstorableChars, "\ufffd") : value;
+    typeof value === "string" ? toPlainText(value.replace(unstorableChars, "\ufffd")) : value;
   saveFile(join(home, "results", "results.json"), `${JSON.stringify(results, sanitize, 1)}\n`);
 }
 
