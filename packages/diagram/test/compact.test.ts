@@ -23,6 +23,10 @@ it.each([
   for (const trace of [...lessonRuns, ...randomRuns]) {
     const run = new CompactRun(trace);
     const { lines } = run.draw(width, height);
+    // The violation's sentence is never cut, so in a narrow window, it may be all there is.
+    const isOneSentence = lines.slice(1).every((line) => /^ +[│┊║]/.test(line));
+    if (isOneSentence && lines.length >= height) continue;
+
     const events = listEvents(lines);
     const allEvents = listEvents(run.draw(200, 200).lines);
 

@@ -34,8 +34,6 @@ export interface FittedRun {
 
 /** When events are left out anyway, a marked one may take this many lines before an unimportant one gets any. */
 const markedLines = 3;
-/** This many of the most important events may take a second line then. */
-const wrappedKeyRows = 6;
 const maxLinesPerEvent = 12;
 /** If both don't fit, the code may take all the height except for this much of the run, and at least half. */
 const minRunLines = 12;
@@ -124,7 +122,7 @@ export class CompactRun {
     return lines.map((line) => line.toString(paint));
   }
 
-  /** The arrows get labels unless the lanes would then take so much of the width that more sentences are cut or left out. */
+  /** The arrows get labels unless the lanes would then take so much of the width that more is cut or left out. */
   drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const labeled = this.fit(width, Math.max(1, height), true);
     const narrow = labeled.lossCount > 0 ? this.fit(width, Math.max(1, height), false) : labeled;
@@ -168,9 +166,11 @@ export class CompactRun {
     const hiddenRows = this.ranked.filter(({ row }) => !lineCounts.has(row));
     const cutRows = shown.filter(([row, count]) => count < drawing.measure(row).sentence);
     const note = drawing.drawRemark(countsHidden ? describeHiddenRows(layout, hiddenRows) : "", "muted", 1);
+    const lines = [...names, ...shown.flatMap(([row, count]) => drawing.drawEvent(row, count)), ...hang, ...note];
+    const excess = Math.max(0, lines.length - height);
     return {
-      lines: [...names, ...shown.flatMap(([row, count]) => drawing.drawEvent(row, count)), ...hang, ...note],
-      lossCount: cutRows.length + hiddenRows.length,
+      lines,
+      lossCount: cutRows.length + hiddenRows.length + excess + Number(names.length === 0),
       isWhole: hasEveryEvent && shown.every(([row, count]) => count >= drawing.measure(row).whole),
       hasEveryEvent,
     };
@@ -193,14 +193,12 @@ export class CompactRun {
     };
 
     const rows = this.listRows(height);
-    const keyRows = this.listKeyRows();
     grant(essentialRows, () => 1);
     grant(essentialRows, (row) => drawing.measure(row).sentence);
 
     const fitsWhole = this.layout.rows.length - essentialRows.length <= spareLines;
-    grant(fitsWhole ? rows : keyRows, () => 1);
+    grant(fitsWhole ? rows : this.listKeyRows(), () => 1);
     grant(essentialRows, (row) => Math.min(markedLines, drawing.measure(row).whole));
-    grant(keyRows.slice(0, wrappedKeyRows), (row) => Math.min(2, drawing.measure(row).sentence));
     grant(rows, () => 1);
 
     for (const part of ["sentence", "whole"] as const)

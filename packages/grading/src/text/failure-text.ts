@@ -73,8 +73,8 @@ function formatFailure(failure: Explanation, advice: readonly string[], wrapLine
 }
 
 /** Two paragraphs: the run, and the code that it ran. Only a run with paths has code. */
-export function drawRunAndCode(run: Trace, width: number, paint: Painter = (text) => text): string[] {
-  const code = new CompactRun(run).drawDetails(width, maxReportLines, paint);
+export function drawRunAndCode(run: Trace, width: number, paint: Painter = (text) => text, folder?: string): string[] {
+  const code = new CompactRun(run, folder).drawDetails(width, maxReportLines, paint);
   return [toText(run, { width, atMost: maxReportLines, paint }), code.join("\n")];
 }
 

@@ -15,7 +15,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "@workbook/course/internal/installation";
-import { CompactRun } from "@workbook/diagram/compact";
+import { drawRunAndCode } from "@workbook/grading/internal/failure-text";
 import { describeEvidence } from "@workbook/diagram/internal";
 import { printAnomaly } from "@workbook/diagram/internal/anomaly";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
@@ -41,7 +41,6 @@ import {
   listRunRemarks,
   locateRule,
   locateVerdict,
-  maxReportLines,
   pointToHint,
 } from "@workbook/grading/report-text";
 import { sum } from "@workbook/grading-core";
@@ -215,18 +214,12 @@ export function failureText({ failure }: Feedback, target: Target, isInWindow = 
   if (!failure) return "";
 
   const opening = [headingText(failure), ...openingLines(failure, 2)].join("\n");
-  const drawings = drawRunAndCode(failure, target);
+  const { exercise, run } = failure.record;
+  const width = Math.max(40, readColumns() - 2);
+  const drawings = run ? drawRunAndCode(run, width, paint, locateSources(root, exercise, target)) : [];
   const paragraphs = isInWindow ? [...drawings, opening] : [opening, ...drawings];
   const body = paragraphs.filter(Boolean).join("\n\n");
   return `\n${indented(body, 2)}\n\n${joinIndented(adviceLines(failure), 2)}`;
-}
-
-function drawRunAndCode({ record: { exercise, run } }: Explanation, target: Target): string[] {
-  if (!run) return [];
-
-  const compact = new CompactRun(run, locateSources(root, exercise, target));
-  const code = compact.drawDetails(Math.max(40, readColumns() - 2), maxReportLines, paint);
-  return [drawRun(run, 2, maxReportLines), code.join("\n")];
 }
 
 /** A whole grade of one exercise. */
