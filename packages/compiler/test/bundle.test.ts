@@ -106,6 +106,39 @@ export const mutant = { replaces: "ponger.ts", fails: "R1", mistake: "m", settin
 });
 
 describe("a file that cannot be bundled", () => {
+  const notExported =
+    /^import: ponger\.ts does not export Ponger; given\/cluster\.ts imports it, so export it under that name$/;
+
+  test.each([
+    ["export default class Ponger {}", "exports Ponger as the default; remove `default`"],
+    ["export default Ponger;\nclass Ponger {}", "exports Ponger as the default; write `export { Ponger };` instead"],
+    ["export default class {}", "has a default export; remove `default`, and name it Ponger"],
+    ["export default class Other {}", "has a default export; remove `default`, and name it Ponger"],
+    ["class Ponger {}", "declares Ponger without exporting it; put `export` in front"],
+    ["export class ponger {}", "exports ponger; if that's meant to be Ponger, rename it"],
+    ["export class Pogner {}", "exports Pogner; if that's meant to be Ponger, rename it"],
+    ["export class MyPonger {}", "exports MyPonger; if that's meant to be Ponger, rename it"],
+  ])("names the line that was meant to be a missing export: %s", async (text, advice) => {
+    const sentence = await sentenceFor({ "ponger.ts": `/**\n */ export const limit = 1;\n${text}` });
+    expect(sentence).toBe(`import: ponger.ts:3: given/cluster.ts imports { Ponger }, but this line ${advice}`);
+  });
+
+  test.each([
+    [
+      'import { help } from "./helper.ts";',
+      "export default function help() {}",
+      "helper.ts:1: ponger.ts imports { help }, but this line exports help as the default; remove `default`",
+    ],
+    [
+      'import help from "./helper.ts";',
+      "export function help() {}",
+      "ponger.ts:1 imports the default export of helper.ts, which has none; put the name in braces, as in `import { … } from`",
+    ],
+  ])("explains a mismatch between two of the learner's files: %s", async (header, helper, sentence) => {
+    const files = { "ponger.ts": `${header}\nexport class Ponger { x = help(); }`, "helper.ts": helper };
+    expect(await sentenceFor(files)).toBe(`import: ${sentence}`);
+  });
+
   test.each([
     ["class Ponger {\n  on( {\n", /^syntax: ponger\.ts:3:1: Expected .*end of file; fix the syntax$/],
     [`\nconst ü = "ü"; const x = ;`, /^syntax: ponger\.ts:2:26: Unexpected ";"; fix the syntax$/],
@@ -113,9 +146,9 @@ describe("a file that cannot be bundled", () => {
       "export const x = await 1; export class Ponger {}",
       /^syntax: ponger\.ts:1:18: top-level await isn't supported, because modules load synchronously; await inside a handler$/,
     ],
-    ["export class Other {}", /^import: ponger\.ts does not export Ponger; given\/cluster\.ts imports it from there$/],
-    ["", /^import: ponger\.ts does not export Ponger; given\/cluster\.ts imports it from there$/],
-    ["class Ponger {}", /^import: ponger\.ts does not export Ponger; given\/cluster\.ts imports it from there$/],
+    ["export class Other {}", notExported],
+    ["", notExported],
+    ["/*\nclass Ponger {}\n*/\n// export default class Ponger {}", notExported],
     [null, /^import: ponger\.ts is missing; given\/cluster\.ts imports it: create it in your submission$/],
     [
       `\nexport class Ponger { x = eval("1"); }`,

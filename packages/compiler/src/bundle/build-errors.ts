@@ -2,7 +2,8 @@
 import { Refusal } from "@workbook/harness";
 import type { BuildFailure, Message } from "esbuild";
 import { harnessModule } from "../load/harness-module.ts";
-import type { ImportErrorDetail } from "./module-resolution.ts";
+import { findNearExport } from "./missing-export.ts";
+import type { ImportErrorDetail, LoadedModules } from "./module-resolution.ts";
 
 const missingExportPatterns = [
   /^No matching export in "(?<file>.+)" for import "(?<name>.+)"$/,
@@ -13,7 +14,7 @@ const missingExportPatterns = [
  * Explains a build's first error, by file and line so that the choice is deterministic.
  * @returns a Refusal for a bug in the submission, or an Error for one in the course
  */
-export function explainBuildFailure({ errors }: BuildFailure): Error {
+export function explainBuildFailure({ errors }: BuildFailure, modules: LoadedModules): Error {
   const refusal = errors.find(({ detail }) => detail instanceof Refusal);
   if (refusal) return refusal.detail;
 
@@ -34,7 +35,7 @@ export function explainBuildFailure({ errors }: BuildFailure): Error {
 
   for (const pattern of missingExportPatterns) {
     const groups = pattern.exec(first.text)?.groups;
-    if (groups) return explainMissingExport(module, line, groups["file"] ?? "", groups["name"] ?? "");
+    if (groups) return explainMissingExport(module, line, groups["file"] ?? "", groups["name"] ?? "", modules);
   }
 
   if (detail !== undefined) return blame(module, "import", `${file}:${line} ${first.text}`);
@@ -62,19 +63,34 @@ export function isLearnerModule(module: string): boolean {
   return module.startsWith("submission:") || module.startsWith("reference:");
 }
 
-function explainMissingExport(importer: string, line: number, exporter: string, name: string): Error {
+function explainMissingExport(
+  importer: string,
+  line: number,
+  exporter: string,
+  name: string,
+  modules: LoadedModules,
+): Error {
   const from = displayName(importer);
   const to = displayName(exporter);
-  const what = name === "default" ? "have a default export" : `export ${name}`;
   const imports = `${from}:${line} imports ${name} from`;
 
   if (exporter.startsWith("harness:")) {
     const availableExports = `only its types and ${Object.keys(harnessModule).sort().join(", ")}`;
     return blame(importer, "import", `${imports} "@workbook/harness", which gives protocol code ${availableExports}`);
   }
+  if (name === "default" && importer.startsWith("given:"))
+    return blame(exporter, "import", `${to} does not have a default export; ${from} imports it from there`);
+  if (name === "default") {
+    const problem = `${from}:${line} imports the default export of ${to}, which has none`;
+    return blame(importer, "import", `${problem}; put the name in braces, as in \`import { … } from\``);
+  }
+
+  const near = isLearnerModule(exporter) ? findNearExport(modules.get(exporter)?.text ?? "", name) : undefined;
+  if (near)
+    return blame(exporter, "import", `${to}:${near.line}: ${from} imports { ${name} }, but this line ${near.advice}`);
   if (importer.startsWith("given:"))
-    return blame(exporter, "import", `${to} does not ${what}; ${from} imports it from there`);
-  return blame(importer, "import", `${imports} ${to}, which does not ${what}; fix the name, or export it there`);
+    return blame(exporter, "import", `${to} does not export ${name}; ${from} imports it, so export it under that name`);
+  return blame(importer, "import", `${imports} ${to}, which does not export ${name}; fix the name, or export it there`);
 }
 
 function blame(module: string, rule: "import" | "syntax", message: string): Error {
