@@ -48,7 +48,7 @@ test("a student has stopped at the first step that fails, even if a later one te
     exercise: task,
     status: "failed",
     points: 0,
-    diagnosis: { rules: [3], hints: [], plainness: 0 },
+    diagnosis: { rules: [3], hintChoice: { kind: "none" }, plainness: 0 },
   } as const;
   const records = ["late-vote", "AC1"].map((id) => record({ ...failure, id }));
   const head = { schema: "workbook.result/1", task, level: "A", attempts: 1, elapsedMs: 1, sentence: "" } as const;

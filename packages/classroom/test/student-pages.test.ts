@@ -105,12 +105,14 @@ function runThatViolates(property: string): NonNullable<RequirementRecord["run"]
   };
 }
 
-test("a student reads the broken guarantee, and the general hint, if the run doesn't show the cause", () => {
+test("a student reads the broken guarantee, and the step's hints, if the run doesn't show the cause", () => {
   const run = runThatViolates("shipped only what is wanted");
   const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
   expect(student).toContain("<b>What must hold:</b> The shop ships only the orders");
-  expect(student).toContain("<b>General hint:</b>");
-  expect(student).not.toContain("<b>Hint:</b>");
+  expect(student).toMatch(
+    /<b>Hint:<\/b> We can.*t tell which mistake this is\. Step 1 has the hint <code>the-missing-line/,
+  );
+  expect(student).not.toContain("For more:");
 });
 
 test("a student's page starts with the failure that their own grade shows, and states its rule", () => {

@@ -25,6 +25,7 @@ const lesson: Lesson = {
     { rules: [1], properties: ["cited", "stuck"] },
     { rules: [2], properties: ["after a crash"], events: ["n crashes"] },
     { rules: [1, 2], properties: ["either"] },
+    { rules: [1, 2], properties: ["either, on evidence"], events: ["the run ends"] },
     { rules: [], properties: ["*"] },
   ],
   rules: { "rule-1": "Count voters.", "rule-2": "Force first." },
@@ -44,6 +45,7 @@ type Outcome =
   | "after a crash"
   | "stuck"
   | "either"
+  | "either, on evidence"
   | "uncited"
   | "handler-threw";
 
@@ -128,9 +130,14 @@ it.each<[Outcome, string[]]>([
   ],
   [
     "either",
-    ["What must hold: Count voters. (rule 1)", "And: Force first. (rule 2)", calm, "Hint: Who?", "Hint: When?"],
+    [
+      "What must hold: Count voters. (rule 1)",
+      "And: Force first. (rule 2)",
+      calm,
+      expect.stringContaining("has the hints `voters` and `forcing`."),
+    ],
   ],
-  ["uncited", ["What must hold: A.", calm, "General hint: Who?"]],
+  ["uncited", ["What must hold: A.", calm, expect.stringContaining("has the hint `voters`.")]],
   ["handler-threw", ["What must hold: A handler doesn't throw.", calm]],
 ])("a violation of %j gets its labelled lines", (outcome, lines) => {
   const records = grade({ a: outcome }).map((record) => withCitedSteps(() => lesson, record));
@@ -138,7 +145,7 @@ it.each<[Outcome, string[]]>([
 });
 
 it("each cited rule has its text and a hint, even if its row names none", () => {
-  const { rules, hints } = createFeedback(lesson, grade({ a: "either" })).failure!;
+  const { rules, hints } = createFeedback(lesson, grade({ a: "either, on evidence" })).failure!;
   expect(rules.map(({ text }) => text)).toEqual(["Count voters.", "Force first."]);
   expect(hints.map(({ name }) => name)).toEqual(["voters", "forcing"]);
 });

@@ -1,4 +1,4 @@
-/** The hints that need no citation: the patterns that all exercises share, and the general hint. */
+/** The hints that need no citation: the patterns that all exercises share, the general hint, and the choice. */
 import type { RequirementRecord } from "@workbook/grading-core";
 import type { Trace, TraceStep, TraceViolation } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
@@ -53,7 +53,10 @@ const catchAll: CitationRow = { rules: [], properties: ["*"] };
 
 function explainRun(run: Trace | undefined, citations = [catchAll], fields: Partial<RequirementRecord> = {}) {
   const lesson: Lesson = {
-    steps: [{ title: "First", requirements: { safe: 1 } }],
+    steps: [
+      { title: "First", requirements: { safe: 1 } },
+      { title: "Second", requirements: { live: 2, sound: 1 } },
+    ],
     citations,
     rules: { "rule-1": "Never disagree.", "rule-2": "Always respond." },
     hints: [
@@ -65,10 +68,14 @@ function explainRun(run: Trace | undefined, citations = [catchAll], fields: Part
     ],
   };
   const record = { id: "safe", title: "nodes agree", status: "failed", hint: "own", searches: [{}], run, ...fields };
-  return explain(lesson, { message: "", ...record } as RequirementRecord);
+  return explain(lesson, { exercise: "toy", message: "", ...record } as RequirementRecord);
 }
 
-const hintNames = (...args: Parameters<typeof explainRun>) => explainRun(...args).hints.map(({ name }) => name);
+/** The hints to choose from are in a list of their own. */
+const hintNames = (...args: Parameters<typeof explainRun>) =>
+  explainRun(...args).hints.map((hint) =>
+    hint.kind === "choice" ? hint.candidates.map(({ name }) => name) : hint.name,
+  );
 const causeLines = (...args: Parameters<typeof explainRun>) => listCauseLines(explainRun(...args)).map(formatCauseLine);
 
 const quiet = { kind: "stuck", data: { reason: "quiet" } } as const;
@@ -126,7 +133,7 @@ describe("a shared pattern", () => {
     ["dead-end", "c gets `answer` from p in event 2, but sends nothing", [asks, responds, ["c", "gets answer"]], quiet],
   ])("%s says: %s", (name, says, lines, violation) => {
     const levels = [expect.stringContaining(says)];
-    expect(explainRun(toTrace(lines, violation)).hints).toEqual([{ name, levels, isShared: true }]);
+    expect(explainRun(toTrace(lines, violation)).hints).toEqual([{ kind: "symptom", name, levels }]);
   });
 
   it.each<[string, Line[], Partial<TraceViolation>]>([
@@ -159,7 +166,7 @@ describe("a shared pattern", () => {
       {},
     ],
   ])("doesn't blame %s", (_, lines, violation) => {
-    expect(hintNames(toTrace(lines, violation))).toEqual(["own"]);
+    expect(hintNames(toTrace(lines, violation))).toEqual([["own"]]);
   });
 
   it.each<[string, Partial<CitationRow>, string[]]>([
@@ -175,7 +182,7 @@ describe("wrong data at the end of a run", () => {
   const wrongData = { ...quiet, kind: "wrong-data" } as const;
 
   it("isn't explained as a dead end", () => {
-    expect(hintNames(toTrace([asks, responds, ["c", "gets answer"]], wrongData))).toEqual(["own"]);
+    expect(hintNames(toTrace([asks, responds, ["c", "gets answer"]], wrongData))).toEqual([["own"]]);
   });
 
   it("keeps the symptom of a message that is never sent again", () => {
@@ -183,53 +190,124 @@ describe("wrong data at the end of a run", () => {
   });
 });
 
+const cantTell = "Hint: We can't tell which mistake this is. Step 1 has the hint `own`. Run `npm run hint -- toy own`.";
+
 describe("the general hint", () => {
-  it("is offered, and called so, if nothing else matches", () => {
-    const run = toTrace([asks], {});
-    expect(explainRun(run).hints).toMatchObject([{ name: "own", isGeneral: true }]);
-    expect(causeLines(run)).toEqual(["What must hold: Nodes agree.", "General hint: Who?"]);
+  const run = toTrace([asks], {});
+
+  it("is offered, and called so, in an exercise without citations", () => {
+    expect(explainRun(run, []).hints).toMatchObject([{ kind: "general", name: "own" }]);
     expect(causeLines(run, [])).toEqual(["What must hold: Never disagree. (rule 1)", "General hint: Who?"]);
   });
 
-  it("replaces a cited hint about something that the run lacks", () => {
-    const citations = [{ rules: [2], hints: ["recovering"], properties: ["*"] }];
-    expect(hintNames(toTrace([asks, ["c", "crash"]], {}), citations)).toEqual(["recovering"]);
-    expect(hintNames(toTrace([asks], {}), citations)).toEqual(["own"]);
+  it("is offered for a requirement without a step", () => {
+    expect(explainRun(run, [catchAll], { id: "extra" }).hints).toMatchObject([{ kind: "general", name: "own" }]);
+  });
+
+  it("is the one that a row names for any failure", () => {
+    const { hints } = explainRun(run, [{ ...catchAll, hints: ["responding"] }]);
+    expect(hints).toMatchObject([{ kind: "general", name: "responding" }]);
   });
 
   it.each(["recovering", "forcing"])("is about a crash only if the run has one: %s", (hint) => {
-    expect(hintNames(toTrace([asks, ["c", "crash"]], {}), [catchAll], { hint })).toEqual([hint]);
-    expect(hintNames(toTrace([asks], {}), [catchAll], { hint })).toEqual(["own"]);
-  });
-
-  it("gives way to a cited hint that only asks about a missing event", () => {
-    expect(hintNames(toTrace([asks], {}), [{ rules: [2], hints: ["forcing"], properties: ["*"] }])).toEqual([
-      "forcing",
-    ]);
+    expect(hintNames(toTrace([asks, ["c", "crash"]], {}), [], { hint })).toEqual([hint]);
+    expect(hintNames(run, [], { hint })).toEqual(["own"]);
   });
 
   it("speaks of a hang only if the run hangs", () => {
     const hintFor = (violation: Partial<TraceViolation>) =>
-      hintNames(toTrace([asks], violation), [catchAll], { hint: "waking" });
+      hintNames(toTrace([asks], violation), [], { hint: "waking" });
     expect(hintFor(quiet)).toEqual(["waking"]);
     expect(hintFor({ ...quiet, kind: "wrong-data" })).toEqual(["own"]);
   });
 
   it("is that of the requirement's rule, if the requirement names none", () => {
-    expect(hintNames(undefined, [catchAll], { hint: "" })).toEqual(["own"]);
-  });
-
-  it("is offered for a second decision, but not for code that throws", () => {
-    expect(hintNames(toTrace([asks], { property: "second-decision" }))).toEqual(["own"]);
-    expect(hintNames(toTrace([asks], { property: "handler-threw" }))).toEqual([]);
+    expect(hintNames(undefined, [], { hint: "" })).toEqual(["own"]);
   });
 });
 
-describe.each<[string, CitationRow[]]>([
-  ["no citations", []],
-  ["a catch-all", [catchAll]],
-  ["a rule for any failure", [{ rules: [1], properties: ["*"], requirements: ["safe"] }]],
-])("with %s, a missed goal cites neither the requirement's rule nor its title", (_, citations) => {
+describe("a run that doesn't show its mistake", () => {
+  const run = toTrace([asks], {});
+
+  it("says so, and names the hints of its step", () => {
+    expect(causeLines(run)).toEqual(["What must hold: Nodes agree.", cantTell]);
+    expect(causeLines(run, [catchAll], { id: "live" }).at(-1)).toBe(
+      "Hint: We can't tell which mistake this is. Step 2 has the hints `own` and `responding`. Run `npm run hint -- toy NAME`.",
+    );
+  });
+
+  it.each<[string, CitationRow, string[]]>([
+    ["no row matches", { rules: [2], properties: ["another goal"] }, ["own"]],
+    ["its property leaves two rules", { rules: [2, 1], properties: ["the goal"] }, ["own", "responding"]],
+    [
+      "the cited hint is about something that it lacks",
+      { rules: [], hints: ["recovering"], properties: ["the goal"] },
+      ["own"],
+    ],
+  ])("gets a choice if %s", (_, row, names) => {
+    expect(hintNames(run, [row])).toEqual([names]);
+  });
+
+  it.each(["recovering", "forcing"])("has a hint about a crash to choose only if it has a crash: %s", (hint) => {
+    expect(hintNames(toTrace([asks, ["c", "crash"]], {}), [catchAll], { hint })).toEqual([[hint, "own"]]);
+    expect(hintNames(run, [catchAll], { hint })).toEqual([["own"]]);
+  });
+
+  it.each(["second-decision", "never-stops-sending"])("gets a choice for %s", (property) => {
+    expect(hintNames(toTrace([asks], { property }))).toEqual([["own"]]);
+  });
+});
+
+it.each<[string, Partial<CitationRow>, Line[], string]>([
+  ["pins down one rule", { rules: [2] }, [asks], "responding"],
+  ["has a hint whose events the run has", { hints: ["recovering"] }, [asks, ["c", "crash"]], "recovering"],
+  ["has a hint that only asks about a missing event", { hints: ["forcing"] }, [asks], "forcing"],
+])("a property is evidence if it %s", (_, row, lines, name) => {
+  const { hints } = explainRun(toTrace(lines, {}), [{ rules: [], properties: ["the goal"], ...row }]);
+  expect(hints).toMatchObject([{ kind: "cited", name }]);
+});
+
+describe("code that throws", () => {
+  const explainThrow = (change: () => unknown) => {
+    try {
+      change();
+    } catch (error) {
+      return explainRun(toTrace([asks], { property: "handler-threw", data: { thrown: String(error) } }));
+    }
+    throw new Error("the change didn't throw");
+  };
+  const record: { count?: number; other?: number } = Object.freeze({ count: 1 });
+  const list = Object.freeze([2, 1]) as number[];
+
+  it.each<[string, () => unknown]>([
+    ["an assignment", () => Object.assign(record, { count: 2 })],
+    ["a new field", () => Object.assign(record, { other: 2 })],
+    ["delete", () => delete record.count],
+    ["push", () => list.push(3)],
+    ["pop", () => list.pop()],
+    ["shift", () => list.shift()],
+    ["unshift", () => list.unshift(3)],
+    ["splice", () => list.splice(0, 1)],
+    ["sort", () => list.sort()],
+    ["reverse", () => list.reverse()],
+    ["fill", () => list.fill(0)],
+  ])("is told to copy a frozen value after %s", (_, change) => {
+    expect(explainThrow(change)).toMatchObject({ slips: [expect.stringContaining("structuredClone")], hints: [] });
+  });
+
+  it.each<[string, () => unknown]>([
+    ["a missing value", () => (undefined as unknown as number[]).length],
+    ["an error of its own", () => JSON.parse("read only")],
+  ])("gets no advice and no hint for %s", (_, change) => {
+    expect(explainThrow(change)).toMatchObject({ slips: [], hints: [] });
+  });
+});
+
+describe.each<[string, CitationRow[], string]>([
+  ["no citations", [], "General hint: Who?"],
+  ["a catch-all", [catchAll], cantTell],
+  ["a rule for any failure", [{ rules: [1], properties: ["*"], requirements: ["safe"] }], cantTell],
+])("with %s, a missed goal cites neither the requirement's rule nor its title", (_, citations, hintLine) => {
   const always = 'What must hold: Every run eventually leads to "the goal".';
   const sometimes = 'What must hold: At least one run leads to "the goal".';
 
@@ -239,6 +317,6 @@ describe.each<[string, CitationRow[]]>([
     ["if no run reaches it", toTrace([asks], { kind: "unreached" }), sometimes],
     ["without a run to show", undefined, sometimes],
   ])("%s", (_, run, line) => {
-    expect(causeLines(run, citations, run ? {} : { missedGoal: "the goal" })).toEqual([line, "General hint: Who?"]);
+    expect(causeLines(run, citations, run ? {} : { missedGoal: "the goal" })).toEqual([line, hintLine]);
   });
 });

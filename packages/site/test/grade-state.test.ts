@@ -140,3 +140,19 @@ it("shows no grade of files that have been replaced, until they are restored", (
   graded.reset(files);
   expect(graded.stage.value).toBe("ended");
 });
+
+it.each([
+  [{}, ["cited own"]],
+  [{ hints: ["other"], symptom: { pattern: "dead-end", text: "" } }, ["symptom dead-end", "cited other"]],
+  [{ hints: ["own"], generalHint: "other" }, ["general other"]],
+])("shows the hints of a grade that an earlier version stored as %j", (stored, expected) => {
+  const hints = ["own", "other"].map((name) => ({ name, levels: ["", "", ""] }));
+  const record = { ...records.find(({ id }) => id === "short")!, hint: "own" };
+  const state = new GradeState("19", { ...exercise, hints } as WorkbenchExercise);
+  state.requirements.value = [record];
+  state.begin(new Map());
+  state.receive({ record, ...stored });
+  state.end();
+  state.viewStep(0);
+  expect(state.explanation.value?.hints.map(({ kind, name }) => `${kind} ${name}`)).toEqual(expected);
+});

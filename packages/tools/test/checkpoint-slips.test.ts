@@ -115,15 +115,16 @@ describe("a slip's grade", () => {
     expect(await grade(failingId, lastBody)).toBe(expected);
   });
 
-  it("counts as having a fitting hint only if the code doesn't throw and the hint isn't general", () => {
+  it("counts as having a fitting hint only if the code doesn't throw and the hint rests on evidence", () => {
     const caught = (help: Partial<Help>): GradedSlip => {
       const base = { requirement: "", verdict: "", property: "", threw: false, rules: [], hints: [] };
       return { slip, isListed: false, outcome: "caught", failure, help: { ...base, ...help } };
     };
-    const hints = (isGeneral: boolean) => [{ name: "", text: "", isGeneral }];
-    const results = [{ hints: hints(false) }, { hints: hints(true) }, {}, { threw: true, hints: hints(false) }];
+    const hints = (kind: Help["hints"][number]["kind"]) => [{ kind, name: "", text: "" }];
+    const offered = (["cited", "symptom", "general", "choice"] as const).map((kind) => ({ hints: hints(kind) }));
+    const results = [...offered, {}, { threw: true, hints: hints("cited") }];
     expect(countHints(results.map(caught))).toMatchInlineSnapshot(
-      `"3 caught without throwing: 1 with a hint from a citation or a pattern, 1 with a general hint, 1 with none"`,
+      `"5 caught without throwing: 2 with a hint on evidence, 3 without"`,
     );
   });
 });

@@ -21,7 +21,7 @@ it("one worker grades each version of the code by itself, and tells what a learn
     const grader = new SlipGrader(warmGrader, readLesson(root, id));
     expect(await grader.grade(slip, { explains: true })).toMatchObject({
       outcome: "caught",
-      help: { threw: false, hints: [{ isGeneral: false }] },
+      help: { threw: false, hints: [{ kind: "cited" }] },
     });
     expect(await grader.findFailureInStep(correct, 1)).toBeUndefined();
     expect(await grader.grade({ ...slip, files: throwing }, { explains: true })).toMatchObject({

@@ -101,17 +101,19 @@ it("heading, rules and hint follow the violated property", () => {
   );
 });
 
-it("a run that doesn't show its cause states the guarantee and the general hint, without the step's title", () => {
+it("a run that doesn't show its cause states the guarantee and the step's hints, without the step's title", () => {
   const { grade } = show(fail("forgets", "AC1 agreement"));
   expect(grade).toMatch(
     /Step 6 doesn't pass yet \(forgets\) .* What must hold: All nodes that decide reach the same decision\./,
   );
   expect(grade).not.toMatch(/rule[ -]\d/i);
-  expect(grade).toContain("hint: npm run hint -- 02 the-end # the general hint for this requirement");
+  expect(grade).toContain(
+    "hint: We can't tell which mistake this is. Step 6 has the hint `the-end`. npm run hint -- 02 the-end",
+  );
 });
 
 it("a second hint is labeled as an alternative", () => {
-  const diagnosis = { rules: [1, 2], hints: ["the-end", "the-promise"], plainness: 0 };
+  const diagnosis = { rules: [1, 2], hintChoice: { kind: "evident", hints: ["the-end", "the-promise"] }, plainness: 0 };
   const { grade } = show({ ...fail("recovers", "commit point"), diagnosis } as RequirementRecord);
   expect(grade).toContain("hint: npm run hint -- 02 the-end or: npm run hint -- 02 the-promise");
 });

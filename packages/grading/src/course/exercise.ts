@@ -240,7 +240,7 @@ export const hintSchema = z.strictObject({
   events: z.array(z.string().min(1)).optional(),
   /**
    * What the hint only asks about, as in "Suppose that it crashes". A run without these events gets it only from a
-   * citation that names it, and never as a general hint.
+   * citation that names it, and never as a general hint or to choose from.
    */
   supposes: z.array(z.string().min(1)).optional(),
   /** Three texts, each more direct than the last: a question, a direction, and the code. */

@@ -1,5 +1,5 @@
 /** The lines that follow a failure's headline. A front end decides only how they look. */
-import type { OfferedHint } from "./hint-choice.ts";
+import { isLessonHint, type OfferedHint } from "./hint-choice.ts";
 
 /** A line that says what correct code does. Its label keeps it from being read as a diagnosis. */
 export interface MustHold {
@@ -14,6 +14,7 @@ export interface MustHold {
 
 /** The parts of an explanation that get a line. */
 interface Cause {
+  readonly record: { readonly exercise: string };
   readonly mustHold: readonly MustHold[];
   readonly situation?: string | undefined;
   readonly slips: readonly string[];
@@ -24,7 +25,7 @@ interface Cause {
 export type CauseLine = { readonly label: string; readonly text: string } & (
   | { readonly kind: "slip" | "guarantee" | "situation" }
   | { readonly kind: "rule"; readonly number: number }
-  // `name` is for `npm run hint`. A shared pattern's hint has none, because the line is all of it.
+  // `name` is for `npm run hint`. A hint that's made for the run has none, because the line is all of it.
   | { readonly kind: "hint"; readonly name: string | undefined }
 );
 
@@ -41,7 +42,7 @@ export function listMustHold(
 }
 
 /** What must hold, the situation, the likely slips, and the first level of each hint. */
-export function listCauseLines({ mustHold, situation, slips, hints }: Cause): CauseLine[] {
+export function listCauseLines({ record, mustHold, situation, slips, hints }: Cause): CauseLine[] {
   const lines = mustHold.map(({ label, text, rule, eventsNote = "" }): CauseLine => {
     if (rule === undefined) return { kind: "guarantee", label, text };
     return { kind: "rule", number: rule, label, text: `${text} (rule ${rule}${eventsNote})` };
@@ -50,8 +51,10 @@ export function listCauseLines({ mustHold, situation, slips, hints }: Cause): Ca
   for (const text of slips) lines.push({ kind: "slip", label: slipLabel, text });
 
   for (const hint of hints) {
-    const name = hint.isShared ? undefined : hint.name;
-    lines.push({ kind: "hint", name, label: `${nameHint(hint)}:`, text: hint.levels[0] ?? "" });
+    const name = isLessonHint(hint) ? hint.name : undefined;
+    const command = toChoiceCommand(hint, `npm run hint -- ${record.exercise}`);
+    const text = command ? `${hint.levels[0]} Run \`${command}\`.` : (hint.levels[0] ?? "");
+    lines.push({ kind: "hint", name, label: `${nameHint(hint)}:`, text });
   }
   return lines;
 }
@@ -63,8 +66,18 @@ export function formatOpening(failure: Cause & { readonly headline: string }): s
 }
 
 /** What to call a hint in a label or a heading. */
-export function nameHint({ isGeneral }: OfferedHint): string {
-  return isGeneral ? "General hint" : "Hint";
+export function nameHint({ kind }: OfferedHint): string {
+  return kind === "general" ? "General hint" : "Hint";
+}
+
+/**
+ * The command that shows one of the hints to choose from, if there are any.
+ *
+ * @param start the command up to the hint's name
+ */
+export function toChoiceCommand(hint: OfferedHint, start: string): string | undefined {
+  const [first, ...others] = hint.kind === "choice" ? hint.candidates : [];
+  return first && `${start} ${others.length === 0 ? first.name : "NAME"}`;
 }
 
 export function formatCauseLine({ label, text }: CauseLine): string {

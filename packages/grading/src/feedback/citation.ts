@@ -135,15 +135,20 @@ function findViolation({ run, missedGoal }: Pick<Failure, "run" | "missedGoal">)
 }
 
 /**
- * What the row that matches a failure goes by: something that `happens` in its run, only the `property` and what
- * doesn't happen, or `nothing` at all, as a catch-all does. @internal
+ * What the row that matches a failure goes by: something that `happens` in its run, or a `property` that leaves only one
+ * rule or hint. A row for any failure at all is its author's `default`. @internal
  */
-export function weighEvidence({ citations = [] }: Outline, failure: Failure): "happens" | "property" | "nothing" {
+export function weighEvidence(
+  { citations = [] }: Outline,
+  failure: Failure,
+): "happens" | "property" | "default" | "nothing" {
   const row = findRow(citations, failure);
   if (!row || (row.rules.length === 0 && !row.hints)) return "nothing";
+  if (isForAnyFailure(row)) return "default";
 
   const namesEvent = row.events?.some((pattern) => !/^(no|never) /.test(pattern));
-  return namesEvent || row.data ? "happens" : "property";
+  if (namesEvent || row.data) return "happens";
+  return row.rules.length === 1 || row.hints?.length === 1 ? "property" : "nothing";
 }
 
 /**
@@ -188,9 +193,13 @@ function findRow(
 }
 
 /** A row that gives a rule for any failure at all may mean a safety rule, so it doesn't apply to a missed goal. */
-function mayJudgeGoal({ rules, properties, codes, data, says, events = [] }: CitationRow): boolean {
-  const isForAnyFailure = properties.includes("*") && !codes && !data && !says && events.length === 0;
-  return rules.length === 0 || !isForAnyFailure;
+function mayJudgeGoal(row: CitationRow): boolean {
+  return row.rules.length === 0 || !isForAnyFailure(row);
+}
+
+/** True for a catch-all, which looks at neither the property nor the run. @internal */
+export function isForAnyFailure({ properties, codes, data, says, events = [] }: CitationRow): boolean {
+  return properties.includes("*") && !codes && !data && !says && events.length === 0;
 }
 
 /**

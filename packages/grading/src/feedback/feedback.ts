@@ -20,6 +20,7 @@ import type { Trace } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
 import { listMustHold, type MustHold } from "./cause-lines.ts";
 import { type Citation, cite, type Outline, toSentence } from "./citation.ts";
+import { explainFrozenValue } from "./frozen-values.ts";
 import { describeHeadline } from "./headline.ts";
 import { chooseHints, type HintChoice, type LessonHint, listOfferedHints, type OfferedHint } from "./hint-choice.ts";
 import { failedToLoad, findFailureToShow, rankPlainness } from "./plainest.ts";
@@ -38,7 +39,7 @@ export {
   slipLabel,
 } from "./cause-lines.ts";
 export { findGuarantee } from "./guarantees.ts";
-export type { OfferedHint } from "./hint-choice.ts";
+export { type HintChoice, isLessonHint, type OfferedHint } from "./hint-choice.ts";
 export { failedToLoad, findFailureToShow } from "./plainest.ts";
 export {
   extendHistory,
@@ -64,11 +65,12 @@ export interface Lesson extends Outline {
 }
 
 /** What we learn from a failure's run. It has all that `explain` needs, so a grade can be stored without its runs. */
-export interface Diagnosis extends HintChoice {
+export interface Diagnosis {
   /**
    * The numbers of the broken rules: usually one, two if it could be either, and none if the run doesn't show which.
    */
   readonly rules: readonly number[];
+  readonly hintChoice: HintChoice;
   /** The part of a rule's text that is broken, by the rule's number. */
   readonly quotes?: Citation["quotes"];
   /** The events of the run that show the broken rule, numbered as in the diagram. The start is 0. */
@@ -83,6 +85,8 @@ export interface Diagnosis extends HintChoice {
   readonly headline?: string | undefined;
   /** Who does what in the run, and what fails: `In this run, both participants can commit. p1 crashes once.` */
   readonly situation?: string | undefined;
+  /** Why the code threw, if the harness is the cause and the error doesn't say so. */
+  readonly errorAdvice?: string | undefined;
 }
 
 /** A requirement's record. One that was stored without its run carries the diagnosis of that run instead. */
@@ -108,7 +112,7 @@ export interface Explanation extends Pick<Diagnosis, "guarantee" | "events" | "s
   readonly record: Graded;
   readonly rules: readonly CitedRule[];
   readonly hints: readonly OfferedHint[];
-  /** Likely oversights in the code, each with its file and line. */
+  /** Likely oversights in the code: the one behind its error, and those that static analysis has found. */
   readonly slips: readonly string[];
 }
 
@@ -244,19 +248,19 @@ function createDiagnosis(lesson: Lesson, record: Graded): Diagnosis {
   if (record.status !== "failed") return diagnosis;
 
   const situation = record.run && describeSituation(lesson.situations, record.run);
-  return { ...diagnosis, headline: describeHeadline(record), situation };
+  return { ...diagnosis, headline: describeHeadline(record), situation, errorAdvice: explainFrozenValue(record) };
 }
 
 /** Looks a failure up in the exercise's table of citations, which says what kind of run breaks which rule. */
-function findRulesAndHints(lesson: Lesson, record: Graded): Omit<Citation, "hint"> & HintChoice {
+function findRulesAndHints(lesson: Lesson, record: Graded): Omit<Citation, "hint"> & Pick<Diagnosis, "hintChoice"> {
   // Code that doesn't load has broken no rule, and neither has code whose search didn't finish.
   const breaksNothing = record.status === "passed" || record.fault === "unfinished" || failedToLoad(record);
-  if (breaksNothing) return { rules: [], hints: [] };
+  if (breaksNothing) return { rules: [], hintChoice: { kind: "none" } };
 
   // The citation's hint is only a suggestion to `chooseHints`, so it isn't kept.
   const { hint, ...citation } = cite(lesson, record);
   const hintChoice = chooseHints(lesson, record, { rules: citation.rules, hint });
-  return { ...citation, ...hintChoice };
+  return { ...citation, hintChoice };
 }
 
 /** Translates the steps of the run that the violation cites into the event numbers that the diagram shows. */
@@ -271,7 +275,7 @@ function listCitedEvents({ run }: Graded): number[] | undefined {
 /** Explains one failure in the lesson's words, without looking at the other records of its grade. */
 export function explain(lesson: Lesson, record: Graded): Explanation {
   const diagnosis = diagnose(lesson, record);
-  const { headline = record.message, situation, guarantee, events } = diagnosis;
+  const { headline = record.message, situation, guarantee, events, errorAdvice } = diagnosis;
   const rules = diagnosis.rules.map((number) => ({
     number,
     text: diagnosis.quotes?.[number] ?? lesson.rules[`rule-${number}`] ?? "",
@@ -280,8 +284,8 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
   const breaksSomething = record.status === "failed" && !failedToLoad(record);
   const mustHold = breaksSomething ? listMustHold(rules, guarantee ?? toSentence(record.title), events) : [];
   const verdict = judgeStep(lesson.steps, record, diagnosis);
-  const hints = listOfferedHints(lesson, diagnosis);
-  const slips = record.slips?.map(describeSlip) ?? [];
+  const hints = listOfferedHints(lesson, diagnosis.hintChoice);
+  const slips = [...(errorAdvice ? [errorAdvice] : []), ...(record.slips ?? []).map(describeSlip)];
   return { record, mustHold, headline, situation, verdict, rules, hints, guarantee, events, slips };
 }
 

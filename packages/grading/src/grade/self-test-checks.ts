@@ -16,7 +16,7 @@ import {
 import { describeTarget, type RequirementRecord } from "@workbook/grading-core";
 import { longFailureOpening } from "@workbook/grading-core/internal";
 import { readExercise, readLesson } from "../course/exercise.ts";
-import { createFeedback, type Explanation, explain } from "../feedback/feedback.ts";
+import { createFeedback, type Explanation, explain, isLessonHint } from "../feedback/feedback.ts";
 import { findMutantProblem } from "./mutant-problems.ts";
 
 /** The result of one check of the self-test. */
@@ -84,7 +84,10 @@ export function checkReports(
     // The mutant's own check has then failed.
     if (!failure) return [];
 
-    const hints = failure.hints.map(({ name }) => `, with the hint "${name}"`).join("");
+    const hints = failure.hints
+      .filter(({ kind }) => kind !== "choice")
+      .map(({ name }) => `, with the hint "${name}"`)
+      .join("");
     const name = `${id}: a grade of mutant ${mutant.name} shows ${failure.record.id}${describeCitation(mutant)}${hints}`;
     const detail = checkCitation(mutant, failure);
     return { name, ok: detail === undefined, detail };
@@ -222,7 +225,7 @@ function checkCitation(
     return `its report cites rule ${breaks} now; remove "${outdatedWords}" in mutants.diff`;
   }
 
-  const ownHints = hints.filter(({ isShared }) => !isShared);
+  const ownHints = hints.filter(isLessonHint);
   const isMisleading = ownHints.length > 0 && ownHints.every((hint) => hint.rules?.includes(breaks) === false);
   return isMisleading ? describeProblem(`the hint "${ownHints[0]?.name}" of another rule`) : undefined;
 }

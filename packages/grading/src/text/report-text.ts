@@ -13,7 +13,8 @@ import { shortName } from "../course/exercise.ts";
 import { readLiveSources } from "../course/live-sources.ts";
 import { npmRun } from "../course/shell-folder.ts";
 import { isTestFile } from "../course/source-tests.ts";
-import type { CitedRule, LessonPosition, OfferedHint } from "../feedback/feedback.ts";
+import { toChoiceCommand } from "../feedback/cause-lines.ts";
+import { type CitedRule, isLessonHint, type LessonPosition, type OfferedHint } from "../feedback/feedback.ts";
 import { findStep, type Steps } from "../feedback/position.ts";
 import { replayCommand } from "./commands.ts";
 
@@ -73,17 +74,17 @@ export function locateRule(exercise: string, { number }: Pick<CitedRule, "number
   return `exercises/${exercise}/README.md#rule-${number}`;
 }
 
-/** The command that shows a hint. A shared pattern's hint is about one run and has no command, so this is its text. */
-export function pointToHint(
-  root: string,
-  exercise: string,
-  { name, levels, isGeneral, isShared }: OfferedHint,
-): string {
-  if (isShared) return levels[0] ?? "";
+/**
+ * The command that shows a hint. One that's made for the run has none, so this is its text. Below that of a choice, a
+ * second line has the command for the hints that it names.
+ */
+export function pointToHint(root: string, exercise: string, hint: OfferedHint): string {
+  const start = `${npmRun(root, "hint")} -- ${shortName(root, exercise)}`;
+  if (!isLessonHint(hint)) return [hint.levels[0], toChoiceCommand(hint, start)].filter(Boolean).join("\n");
 
-  const command = `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`;
   // As a shell comment, the remark can be pasted along with the command.
-  return isGeneral ? `${command}  # the general hint for this requirement` : command;
+  const remark = hint.kind === "general" ? "  # the general hint for this requirement" : "";
+  return `${start} ${hint.name}${remark}`;
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   findStage,
   findStep,
   type Graded,
+  type HintChoice,
   type History,
   isSolved,
   isStarterCode,
@@ -360,7 +361,12 @@ export class GradeState {
   }
 }
 
-function toGraded({ record, run: _run, isTimed: _isTimed, ...diagnosis }: RequirementResult): Graded {
-  const { rules = [], hints = [record.hint], plainness = 0 } = diagnosis;
-  return { ...record, diagnosis: { ...diagnosis, rules, hints, plainness } };
+function toGraded(result: RequirementResult): Graded {
+  const { record, run: _run, isTimed: _isTimed, ...diagnosis } = result;
+  const { rules = [], hintChoice = readEarlierHints(result), plainness = 0 } = diagnosis;
+  return { ...record, diagnosis: { ...diagnosis, rules, hintChoice, plainness } };
+}
+
+function readEarlierHints({ record, hints = [record.hint], symptom, generalHint }: RequirementResult): HintChoice {
+  return generalHint === undefined ? { kind: "evident", hints, symptom } : { kind: "general", hint: generalHint };
 }

@@ -169,8 +169,15 @@ export interface RequirementInfo {
   readonly visibility: "public" | "hidden";
 }
 
-/** Grades that earlier versions stored have only some of the diagnosis, and its hint is in the record. */
-export interface RequirementResult extends Partial<Diagnosis> {
+/** What earlier versions stored instead of a `hintChoice`. The earliest have only the record's hint. */
+interface EarlierHints {
+  readonly hints?: readonly string[];
+  readonly symptom?: { readonly pattern: string; readonly text: string };
+  readonly generalHint?: string;
+}
+
+/** Grades that earlier versions stored have only some of the diagnosis. */
+export interface RequirementResult extends Partial<Diagnosis>, EarlierHints {
   readonly record: Omit<RequirementRecord, "run">;
   /** The counterexample. It isn't stored with a grade, because it can be replayed. */
   readonly run?: NarratedRun | undefined;

@@ -2,8 +2,9 @@
 import { layOut, listOpeningRows } from "@workbook/diagram/internal";
 import type { GradeSettings } from "@workbook/grading";
 import type { Files } from "@workbook/grading/checkpoints";
+import { isForAnyFailure } from "@workbook/grading/citation";
 import { readLesson } from "@workbook/grading/course";
-import { diagnose, type Feedback } from "@workbook/grading/feedback";
+import type { Feedback } from "@workbook/grading/feedback";
 import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import type { Trace } from "@workbook/harness";
 
@@ -16,11 +17,13 @@ export async function readReport(feedback: Feedback, settings: GradeSettings): P
   if (feedback.next === "move on") return undefined;
   if (feedback.next === "write") return { todo: feedback.todo.message };
 
-  const { record, hints } = feedback.failure;
+  const { record, rules, hints } = feedback.failure;
   const openingFiles = record.run ? listOpeningFiles(await addPathsAsGraded(record.run, record, settings)) : [];
-  // The general hint counts only if the exercise leaves such a failure to its requirement, by having no catch-all row.
-  const isCited = diagnose(readLesson(settings.root, record.exercise), record).hints.length > 0;
-  const hasHint = isCited || hints.some(({ isGeneral }) => !isGeneral);
+  // A guess counts only if the report cites a rule, or if the exercise has no catch-all row, and so leaves such a failure
+  // to its requirement.
+  const { citations = [] } = readLesson(settings.root, record.exercise);
+  const allowsGuess = rules.length > 0 || !citations.some((row) => isForAnyFailure(row) && !row.hints);
+  const hasHint = hints.some(({ kind }) => kind === "cited" || kind === "symptom" || allowsGuess);
   return { requirement: record.id, hasHint, openingFiles };
 }
 

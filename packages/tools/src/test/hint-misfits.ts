@@ -5,7 +5,7 @@
  */
 import { labelRun } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";
-import { explain, type Lesson, type OfferedHint } from "@workbook/grading/feedback";
+import { explain, isLessonHint, type Lesson, type OfferedHint } from "@workbook/grading/feedback";
 import type { Trace } from "@workbook/harness";
 import { budgetsOf } from "@workbook/harness/internal";
 
@@ -35,8 +35,8 @@ export function listMisfitHints(lesson: Lesson, failures: readonly RequirementRe
     const { target, run } = record;
     if (!run) return [];
 
-    // A shared pattern's hint is made from the run.
-    const hints = explain(lesson, record).hints.filter(({ isShared }) => !isShared);
+    // The others are made from the run.
+    const hints = explain(lesson, record).hints.filter(isLessonHint);
     return hints.flatMap((hint) =>
       listMisfits(hint, run, knownNodes).map((what) => `${target}: "${hint.name}" mentions ${what}`),
     );
@@ -49,8 +49,8 @@ function listClaims(hint: string): string {
 }
 
 /** @param knownNodes the nodes of all the exercise's runs */
-function listMisfits({ levels, isGeneral }: OfferedHint, run: Trace, knownNodes: readonly string[]): string[] {
-  const claims = isGeneral ? levels[0]! : listClaims(levels[0]!);
+function listMisfits({ levels, kind }: OfferedHint, run: Trace, knownNodes: readonly string[]): string[] {
+  const claims = kind === "general" ? levels[0]! : listClaims(levels[0]!);
   const listSteps = (budget: "crashes" | "drops") =>
     run.steps.filter(({ choice }) => budgetsOf(choice).includes(budget));
   const crashed = listSteps("crashes").map(({ node }) => node);

@@ -10,7 +10,7 @@ export function listHints(id: string, number: string): string {
   const names = readHints(root, id).map(({ name }) => name);
   const listing =
     names.length === 0
-      ? [`${id} has no hints of its own. If a general hint fits a failure, the grade shows it.`]
+      ? [`${id} has no hints of its own. If a shared hint fits a failure, the grade shows it.`]
       : [
           `${bold(id)} has hints on: ${names.join(", ")}`,
           dim(`to read one: ${npmRun(root, "hint")} -- ${number} ${names[0]}`),

@@ -9,8 +9,9 @@ import { root } from "@workbook/course/internal/installation";
 import { spellOutCard, toAnchor, toStory } from "@workbook/course/internal/pages/lesson-text";
 import { recordHint } from "@workbook/course/internal/progress";
 import { homeOf, npmRun, shortName } from "@workbook/grading/course";
-import { nameHint, type OfferedHint } from "@workbook/grading/feedback";
+import { isLessonHint, nameHint, type OfferedHint } from "@workbook/grading/feedback";
 import { type Block, readParsedLesson, type Section } from "@workbook/grading/internal/lesson";
+import { pointToHint } from "@workbook/grading/report-text";
 import { listHints, offerCheckpoint, offerRecipe } from "../checkpoints/offers.ts";
 import { bold, dim, green } from "../output/colours.ts";
 import { runWorkbook } from "../terminal/run-workbook.ts";
@@ -92,10 +93,18 @@ export function revealHints(id: string, hints: readonly OfferedHint[], level: nu
   const number = shortName(root, id);
   if (hints.length === 0) return `${listHints(id, number)}\n`;
 
-  const lessonHints = hints.filter(({ isShared }) => !isShared);
+  const choice = hints.find(({ kind }) => kind === "choice");
+  if (choice)
+    return `${[pointToHint(root, id, choice), ...offerRecipe(id, number).map((note) => dim(note))].join("\n\n")}\n`;
+
+  const lessonHints = hints.filter(isLessonHint);
   for (const { name } of lessonHints) recordHint(root, id, name, level);
   const paragraphs = hints.flatMap((hint) => [
-    bold(hint.isShared ? "Hint: what this run shows" : `${nameHint(hint)} ${level} of ${hintLevels}: ${hint.name}`),
+    bold(
+      hint.kind === "symptom"
+        ? "Hint: what this run shows"
+        : `${nameHint(hint)} ${level} of ${hintLevels}: ${hint.name}`,
+    ),
     ...hint.levels.slice(0, level),
   ]);
   if (lessonHints.length === 0) return `${[...paragraphs, listHints(id, number)].join("\n\n")}\n`;

@@ -8,6 +8,7 @@ import { findNext, readCourseStatus } from "@workbook/course/internal/course-sta
 import { root } from "@workbook/course/internal/installation";
 import { type GradeSettings, targetIn } from "@workbook/grading";
 import { countHiddenPoints, readHints, shortName } from "@workbook/grading/course";
+import type { OfferedHint } from "@workbook/grading/feedback";
 import { readParsedLesson } from "@workbook/grading/internal/lesson";
 import { findLearnerStep } from "../checkpoints/access.ts";
 import { describeReset, resetToStarter } from "../exercise/replace-work.ts";
@@ -328,10 +329,12 @@ export class WatchSession {
   }
 
   /** The hints for the failure to fix, or else that of the requirement with the `todo`. */
-  private listHints() {
+  private listHints(): readonly OfferedHint[] {
     const { feedback } = this.view;
     if (feedback?.next !== "write") return feedback?.failure?.hints ?? [];
-    return readHints(root, this.exercise).filter(({ name }) => name === feedback.todo.hint);
+
+    const ownHint = readHints(root, this.exercise).find(({ name }) => name === feedback.todo.hint);
+    return ownHint ? [{ ...ownHint, kind: "cited" }] : [];
   }
 
   private async viewRun(): Promise<void> {

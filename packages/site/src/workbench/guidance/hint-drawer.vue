@@ -3,8 +3,9 @@
  * The hints, below the editor so that they stay in view while the learner types: those for the failure first, and then
  * all others.
  */
-import { nameHint, type OfferedHint } from "@workbook/grading/feedback";
+import { isLessonHint, nameHint, type OfferedHint } from "@workbook/grading/feedback";
 import { computed } from "vue";
+import MessageText from "../widgets/message-text.vue";
 import { revealOpened } from "../widgets/reveal.ts";
 import type { Workbench } from "../workbench.ts";
 import HintLevels from "./hint-levels.vue";
@@ -17,9 +18,10 @@ const { viewedNumber, brokenSteps, reached, explanation } = results;
 const ownHints = computed((previous: readonly OfferedHint[] = []) =>
   results.stage.value === "none" ? previous : (explanation.value?.hints ?? []),
 );
-const otherHints = computed(() =>
-  experiment ? [] : exercise.hints.filter(({ name }) => !ownHints.value.some((own) => own.name === name)),
-);
+const otherHints = computed(() => {
+  const shownHints = ownHints.value.flatMap((hint) => (hint.kind === "choice" ? hint.candidates : hint));
+  return experiment ? [] : exercise.hints.filter(({ name }) => !shownHints.some((shown) => shown.name === name));
+});
 /** The step that the reader has open, if it has a checkpoint to offer after the last hint. */
 const checkpointStep = computed(() => {
   const viewed = viewedNumber.value;
@@ -30,15 +32,23 @@ const checkpointStep = computed(() => {
 
 function labelOwnHint(hint: OfferedHint, index: number): string {
   if (index === 0) return nameHint(hint);
-  return ownHints.value[index - 1]?.isShared ? "Hint for the rule" : "Hint for the other rule";
+  return ownHints.value[index - 1]?.kind === "symptom" ? "Hint for the rule" : "Hint for the other rule";
 }
 </script>
 
 <template>
   <section class="strip hints" aria-label="Hints" tabindex="0" @toggle.capture="revealOpened($event.target)">
-    <HintLevels v-for="(hint, index) in ownHints" :key="hint.name" class="own" :open="index === 0" :hint="hint" :label="labelOwnHint(hint, index)">
-      <StepCheckpoint v-if="checkpointStep && !hint.isShared" :bench="bench" :step="checkpointStep" />
-    </HintLevels>
+    <template v-for="(hint, index) in ownHints" :key="hint.name">
+      <div v-if="hint.kind === 'choice'" class="hint-choice">
+        <p><MessageText :text="hint.levels[0]!" /></p>
+        <HintLevels v-for="candidate in hint.candidates" :key="candidate.name" :hint="candidate" :label="candidate.name">
+          <StepCheckpoint v-if="checkpointStep" :bench="bench" :step="checkpointStep" />
+        </HintLevels>
+      </div>
+      <HintLevels v-else class="own" :open="index === 0" :hint="hint" :label="labelOwnHint(hint, index)">
+        <StepCheckpoint v-if="checkpointStep && isLessonHint(hint)" :bench="bench" :step="checkpointStep" />
+      </HintLevels>
+    </template>
     <component :is="ownHints.length > 0 ? 'details' : 'div'" v-if="otherHints.length > 0">
       <summary v-if="ownHints.length > 0">Other hints</summary>
       <HintLevels v-for="hint in otherHints" :key="hint.name" :hint="hint" :label="hint.name.replaceAll('-', ' ')">

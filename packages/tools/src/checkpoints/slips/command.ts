@@ -75,7 +75,9 @@ function describeGrade(graded: GradedSlip): string {
 }
 
 function describeHelp({ requirement, verdict, threw, rules, hints }: Help): string[] {
-  const hintLines = hints.map(({ name, text, isGeneral }) => `${isGeneral ? "general hint" : "hint"} ${name}: ${text}`);
+  const hintLines = hints.map(({ kind, name, text }) =>
+    kind === "choice" ? text : `${kind === "general" ? "general hint" : "hint"} ${name}: ${text}`,
+  );
   return [
     `${threw ? "throws in" : "fails"} ${requirement}: ${verdict}`,
     rules.length > 0 ? `cites rule ${rules.join(" or ")}` : "cites no rule",
@@ -120,8 +122,7 @@ export function countOutcomes(results: readonly GradedSlip[]): string {
 export function countHints(results: readonly GradedSlip[]): string {
   const helps = results.flatMap((graded) => (graded.outcome === "caught" && graded.help ? [graded.help] : []));
   const withoutThrow = helps.filter(({ threw }) => !threw);
-  const specific = withoutThrow.filter(({ hints }) => hints.some(({ isGeneral }) => !isGeneral)).length;
-  const none = withoutThrow.filter(({ hints }) => hints.length === 0).length;
-  const general = withoutThrow.length - specific - none;
-  return `${withoutThrow.length} caught without throwing: ${specific} with a hint from a citation or a pattern, ${general} with a general hint, ${none} with none`;
+  const evident = withoutThrow.filter(({ hints }) => hints.some(({ kind }) => kind === "cited" || kind === "symptom"));
+  const otherCount = withoutThrow.length - evident.length;
+  return `${withoutThrow.length} caught without throwing: ${evident.length} with a hint on evidence, ${otherCount} without`;
 }

@@ -4,7 +4,7 @@
  */
 import type { RequirementRecord } from "@workbook/grading";
 import { type Files, writeFiles } from "@workbook/grading/checkpoints";
-import { createFeedback, failedToLoad, findStage, type Lesson } from "@workbook/grading/feedback";
+import { createFeedback, failedToLoad, findStage, type Lesson, type OfferedHint } from "@workbook/grading/feedback";
 import type { LoadedRequirement, WarmGrade, WarmGrader } from "@workbook/grading/internal/warm-grader";
 import { rules as codeErrors } from "@workbook/harness";
 import { withTempDir } from "../../cli/temp-dir.ts";
@@ -20,8 +20,8 @@ export interface Help {
   /** True if the code threw or stopped at a `todo`. The line and the error are then the help. */
   readonly threw: boolean;
   readonly rules: readonly number[];
-  /** Each hint's first level. A general one is the fallback for a failure that no citation or pattern matches. */
-  readonly hints: readonly { readonly name: string; readonly text: string; readonly isGeneral: boolean }[];
+  /** Each hint's first level. Only a `cited` one and a `symptom` rest on evidence from the run. */
+  readonly hints: readonly { readonly kind: OfferedHint["kind"]; readonly name: string; readonly text: string }[];
 }
 
 export type SlipGrade =
@@ -126,11 +126,7 @@ function findHelp(lesson: Lesson, records: readonly RequirementRecord[], step: n
     property,
     threw: failedToLoad(record) || codeErrors.some((name) => name === property && !errorsWithoutLine.has(name)),
     rules: rules.map(({ number }) => number),
-    hints: hints.map((hint) => ({
-      name: hint.name,
-      text: hint.levels[0] ?? "",
-      isGeneral: "isGeneral" in hint && hint.isGeneral === true,
-    })),
+    hints: hints.map(({ kind, name, levels: [text = ""] }) => ({ kind, name, text })),
   };
 }
 
