@@ -56,6 +56,47 @@ describe("an in-doubt participant of 02", slow, () => {
   });
 });
 
+it("a coordinator of 02 that ignores its commit record isn't told to force one", slow, async () => {
+  const edits = { 'else if (last === "commit") this.announce("commit");': "" };
+  expect(await report("02-coordinator-recovery", "commit-point", "coordinator.ts", edits)).toMatchObject({
+    rules: [6],
+    hints: ["what-the-log-tells"],
+  });
+});
+
+it("a coordinator of 11 that stops compensating after a restart breaks rule 1", slow, async () => {
+  const edits = { "if (!completed) await": 'if (!completed && saga.direction === "forward") await' };
+  expect(await report("11-saga-compensation", "pivot", "coordinator.ts", edits)).toMatchObject({
+    rules: [1],
+    hints: ["resuming"],
+  });
+});
+
+describe("in 17", slow, () => {
+  it("a relay that publishes only a key's newest row isn't told about two rows in flight", async () => {
+    const { hints } = await report("17-outbox", "order", "relay.ts", { "if (!oldest.has(row.key)) ": "" });
+    expect(hints).toEqual(["the-oldest-row"]);
+  });
+
+  it("a consumer that applies no row breaks rule 1, and not the rule about duplicates", async () => {
+    const edits = { '{ type: "applied", id, key, event }': '{ type: "publish", id, key, event }' };
+    expect(await report("17-outbox", "late-commit", "consumer.ts", edits)).toMatchObject({
+      rules: [1],
+      hints: ["applying"],
+    });
+  });
+});
+
+it("a shard of 19 that locks a committed key again gets a hint about the late prewrite", slow, async () => {
+  const edits = {
+    "({ commitTs }) => commitTs > startTs": "(old) => old.commitTs > startTs && old.startTs !== startTs",
+  };
+  expect(await report("19-percolator", "late-prewrite", "shard.ts", edits)).toMatchObject({
+    rules: [6, 5],
+    hints: ["after-the-commit"],
+  });
+});
+
 it("a duplicate request that resets a participant of 08 breaks rule 5, and is cited", slow, async () => {
   const edits = { 'if (this.outcome || this.state !== "silent") return;': "if (this.outcome) return;" };
   expect(await report("08-three-phase-partition-blocking", "AC1", "participant.ts", edits)).toMatchObject({
