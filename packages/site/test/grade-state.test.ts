@@ -146,9 +146,9 @@ it.each([
   [{ hints: ["other"], symptom: { pattern: "dead-end", text: "" } }, ["symptom dead-end", "cited other"]],
   [{ hints: ["own"], generalHint: "other" }, ["general other"]],
 ])("shows the hints of a grade that an earlier version stored as %j", (stored, expected) => {
-  const hints = ["own", "other"].map((name) => ({ name, levels: ["", "", ""] }));
+  const hints = ["own", "other"].map((name) => ({ name, levels: ["", "", ""] as [string, string, string] }));
   const record = { ...records.find(({ id }) => id === "short")!, hint: "own" };
-  const state = new GradeState("19", { ...exercise, hints } as WorkbenchExercise);
+  const state = new GradeState("19", { ...exercise, hints });
   state.requirements.value = [record];
   state.begin(new Map());
   state.receive({ record, ...stored });
