@@ -174,7 +174,10 @@ function adviceLines(failure: Explanation): string[] {
 }
 
 function hintLines({ record, hints }: Explanation): string[] {
-  return hints.map((hint, index) => labelled(index === 0 ? "hint" : "or", pointToHint(root, record.exercise, hint)));
+  return hints.flatMap((hint, index) => {
+    const [text = "", choiceCommand] = pointToHint(root, record.exercise, hint).split("\n");
+    return [labelled(index === 0 ? "hint" : "or", text), ...(choiceCommand ? [labelled("choose", choiceCommand)] : [])];
+  });
 }
 
 /** Where to go from a failure that fills the window: its hints, its replay command and its page. */
