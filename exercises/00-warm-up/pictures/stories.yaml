@@ -13,9 +13,9 @@ forgets-what-it-shipped:
   scenes:
     0 customer starts: >
       **The customer orders once,** but the network duplicates the message.
-    2 shop receives a duplicate of order 1: >
+    2 shop receives order 1: >
       **The shop ships the order,** and keeps no record of it.
-    3 shop receives order 1: >
+    3 shop receives order 1 from the customer again: >
       **The order ships again.** To this shop, the second message looks like a new order.
 
 answers-only-once:

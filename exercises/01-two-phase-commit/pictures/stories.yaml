@@ -78,9 +78,9 @@ counts-votes-not-voters:
   scenes:
     0 coordinator starts: >
       **The coordinator asks both participants.** p1 votes Yes, and the network duplicates its vote.
-    3 coordinator receives a duplicate of a Yes vote: >
+    3 coordinator receives a Yes vote: >
       **The first copy counts as one Yes.** p2 hasn't even received the request.
-    4 coordinator receives a Yes vote: >
+    4 coordinator receives a Yes vote from p1 again: >
       **The second makes two,** so the coordinator commits. But p2 never agreed, and may be unable to save its part.
 
 counts-acks-not-ackers:

@@ -1,7 +1,10 @@
 import type { Trace } from "@workbook/harness";
 import { describe as about, expect, it } from "vitest";
+import { narrateRun } from "../src/view/narrated-run.ts";
 import { describe, story } from "../src/words/narration.ts";
+import { record } from "./support/record.ts";
 import * as runs from "./support/runs.ts";
+import { twoPhaseCommit } from "./support/two-phase-commit.ts";
 
 const told = async (run: () => Promise<Trace>) => story(await run());
 
@@ -63,10 +66,10 @@ about("a run in words", () => {
       "p2's “prepare” timer fires early. p2 forces “decided abort” to its log and decides to abort",
     ],
     [
-      "a copy",
+      "a duplicate that arrives second",
       runs.faultyNetwork,
       6,
-      "The coordinator receives a duplicate of “vote yes” from p1 and prints “1 of 3 voted yes”",
+      "The coordinator receives “vote yes” from p1 again and prints “1 of 3 voted yes”",
     ],
     [
       "a crash with what it loses",
@@ -110,6 +113,19 @@ about("a run in words", () => {
     ],
   ])("the narration describes %s", async (_, run, row, sentence) => {
     expect((await told(run))[row]).toBe(`Event ${row}: ${sentence}.`);
+  });
+
+  it("a duplicate that overtakes its original is the first arrival", async () => {
+    const trace = await record(twoPhaseCommit(["yes"]), [
+      { kind: "duplicate", message: 0 },
+      { kind: "deliver", message: 1 },
+      { kind: "deliver", message: 0 },
+    ]);
+    const arrivals = narrateRun(trace).told.map(({ text }) => /receives.*?(?=,| and)/.exec(text)?.[0]);
+    expect(arrivals.slice(2)).toEqual([
+      "receives “prepare” from the coordinator",
+      "receives “prepare” from the coordinator again",
+    ]);
   });
 
   it("the narration reports a broken harness rule", async () => {

@@ -28,8 +28,7 @@ export interface Clause {
   readonly briefSubject?: string;
   /** True for a message that the labels give no verb, so that sending it says little about what the node has done. */
   readonly isBare?: boolean;
-  /** For an arrival: the shorter phrase with the sender, and whether the node has received that message before. */
-  readonly briefWithSender?: string;
+  /** For an arrival: true if the node has received that message before. */
   readonly isRepeat?: boolean;
 }
 
@@ -108,24 +107,15 @@ function describeCause(hasActions: boolean, context: Context): Clause[] {
   }
 }
 
-function describeArrival(number: number, { messages, deliveries, repeats, labels, index, subject }: Context): Clause {
+function describeArrival(number: number, { messages, repeats, labels, index, subject }: Context): Clause {
   const message = messages.get(number);
   if (!message) return { topic: "arrival", subject, verb: "receives a message" };
 
   const { noun } = labels.message(message);
-  const source = `from ${labels.node(message.from)}`;
-  const copyNote = message.copyOf === undefined ? "" : "a duplicate of ";
-  const isRedelivery = deliveries.get(number)?.arrivals.some((arrival) => arrival < index);
   const isRepeat = repeats.has(index);
   const again = isRepeat ? " again" : "";
-  return {
-    topic: "arrival",
-    subject,
-    verb: `receives ${copyNote}${noun} ${source}${isRedelivery ? " again" : ""}`,
-    brief: `receives ${noun}${again}`,
-    briefWithSender: `receives ${noun} ${source}${again}`,
-    isRepeat,
-  };
+  const verb = `receives ${noun} from ${labels.node(message.from)}${again}`;
+  return { topic: "arrival", subject, verb, brief: `receives ${noun}${again}`, isRepeat };
 }
 
 function describeNetworkEvent({ trace, messages, labels, step }: Context): Clause {

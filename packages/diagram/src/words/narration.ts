@@ -29,23 +29,16 @@ export function describe(step: TraceStep, trace: Trace): string {
 
 /** Narrates a run row by row, in the words of its label table. */
 export function narrate(trace: Trace): NarratedRow[] {
-  return narrateWith(trace, (clause) => clause);
-}
-
-/** Like {@link narrate}, whose words are a story's keys, but it says "again" of every message that has arrived before. */
-export function narrateRepeats(trace: Trace): NarratedRow[] {
-  return narrateWith(trace, (clause) => ({ ...clause, verb: clause.briefWithSender ?? clause.verb }));
-}
-
-function narrateWith(trace: Trace, reword: (clause: Clause) => Clause): NarratedRow[] {
   const run = indexRun(trace);
-  const clausesOf = (row: Row) => listNarratedSteps(row).map((step) => listClauses(step, run).map(reword));
+  const clausesOf = (row: Row) => listNarratedSteps(row).map((step) => listClauses(step, run));
   return buildRows(trace).map((row) => ({
     ...(row.number !== undefined && { number: row.number }),
     ...(row.time !== undefined && { time: row.time }),
     text: `${narrateRow(clausesOf(row), trace).join(". ")}${describeTicks(row)}.`,
   }));
 }
+
+export const narrateRepeats = narrate;
 
 /** The complete narration: a numbered text per row, followed by the violation and the waiting nodes. */
 export function story(trace: Trace): string[] {

@@ -65,7 +65,7 @@ function summarize(row: Row, fullClauses: readonly Clause[], trace: Trace, names
   if (ranked.length === 0) {
     if (listNarratedSteps(row).length > 1) return { sentence: "All nodes start.", omitted: [] };
 
-    const withSender = arrival?.briefWithSender && join([{ ...arrival, verb: arrival.briefWithSender }]);
+    const withSender = arrival && join(fullClauses.filter(({ topic }) => topic === "arrival"));
     const sentence = withSender && withSender.length <= maxCaptionLength ? withSender : join(clauses.slice(0, 1));
     return { sentence, omitted: [] };
   }

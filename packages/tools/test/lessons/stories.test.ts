@@ -32,6 +32,11 @@ it.each([
   expect(() => build(story)).toThrow(message);
 });
 
+it("accepts a scene's key in which an earlier version calls a message a duplicate", () => {
+  const figure = build({ scenes: { ...scenes, "1 p1 receives a duplicate of “prepare”": "**Yes.**" } });
+  expect(figure.scenes).toHaveLength(2);
+});
+
 it("shows only the values that the story names", () => {
   const steps = run.steps.map((step, index) => ({ ...step, fields: `Node { count: ${index}, secret: ${index} }` }));
   const story = parseStoryboard({ title: "A split", scenes, values: { "p1 1 count": "{} so far" } }, "split");
@@ -75,6 +80,17 @@ it("names the scene if any of its events has changed, and doesn't draw the story
     expect((await command(root, options))[0]?.detail).toMatch(
       /scene "0 a starts": the run has changed\s+was: 1. a sleeps/,
     );
+});
+
+it("redraws a story whose events only differ in how they word a repeated message", async () => {
+  const root = workbookWithStory("counts-twice");
+  await writeLessons(root, options);
+  const text = `${pictures}/counts-twice.txt`;
+  const current = read(root, text);
+  writeFileSync(join(root, text), current.replace(/^(1\. .*)\.$/m, "$1 again."));
+
+  await writeLessons(root, options);
+  expect(read(root, text)).toBe(current);
 });
 
 it("reports a story whose name is misspelled", async () => {

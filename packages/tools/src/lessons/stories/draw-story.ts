@@ -5,6 +5,7 @@ import { narrate, narrateRun } from "@workbook/diagram";
 import { drawFigure } from "@workbook/diagram/internal/figure";
 import type { Trace } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
+import { omitRepeatWording } from "../migrations/repeat-wording.ts";
 import { buildStoryFigure } from "./story-figure.ts";
 import type { Storyboard } from "./storyboard.ts";
 
@@ -20,7 +21,9 @@ export function drawStory(run: Trace, storyboard: Storyboard, root: string, text
   const figure = buildStoryFigure(run, storyboard);
   const events = listEvents(run);
   const oldEvents = readEvents(join(root, textFile)) ?? events;
-  const row = [...events, undefined].findIndex((event, index) => event !== oldEvents[index]);
+  const hasChanged = (event: string, index: number) =>
+    omitRepeatWording(event) !== omitRepeatWording(oldEvents[index] ?? "");
+  const row = [...events, ""].findIndex(hasChanged);
   if (row < 0) return drawFigure(figure, { width: 760, metadata: { ...narrateRun(run), figure } }).markup;
 
   const scene = storyboard.scenes[figure.scenes.findLastIndex(({ fromRow }) => fromRow <= row)];

@@ -4,6 +4,7 @@ import { isStuck, type Layout, layOut, type PlacedMark, plotRun } from "@workboo
 import type { Figure } from "@workbook/diagram/internal/figure";
 import type { Trace } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
+import { omitRepeatWording } from "../migrations/repeat-wording.ts";
 import { listValues } from "./story-values.ts";
 import type { Storyboard } from "./storyboard.ts";
 
@@ -70,7 +71,7 @@ class StoryFigureBuilder {
     const { violation } = this.run;
     const { scenes, ending = violation && (isStuck(violation) ? "stuck" : "wrong") } = this.story;
     const sentences = narrate(this.run);
-    const simplify = (words: string) => words.toLowerCase().replace(/[“”"]/g, "");
+    const simplify = (words: string) => omitRepeatWording(words).toLowerCase().replace(/[“”"]/g, "");
 
     let previousRow = -1;
     return scenes.map(({ key, event, quote, caption }, index) => {
