@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
 import { allowLanguageService } from "./language-service.ts";
-import { openLesson, openWorkbench, replaceLine } from "./one-lesson.ts";
+import { openFileMenu, openLesson, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { longWait } from "./waits.ts";
 import { watchedPage } from "./watched-page.ts";
@@ -42,6 +42,10 @@ it("an experiment opens its file, shows the run that the lesson describes, and c
   await code.getByText("onReceipt").waitFor();
   await bench.locator(".file-tabs").getByRole("button", { name: "shop.ts" }).click();
   expect(await code.textContent()).toMatch(/if \(!this\.shipped\.has\(id\)\).*this\.shipped\.add\(id\)/s);
+
+  await openFileMenu(bench);
+  await bench.getByRole("button", { name: "Start over" }).click();
+  expect(await button.textContent()).toBe("Go to step 1");
   expect(complaints).toEqual([]);
   await page.close();
 });

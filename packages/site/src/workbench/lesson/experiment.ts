@@ -27,8 +27,13 @@ export function useExperiment(
     writeStored(storageName, Object.fromEntries(files));
   });
 
-  /** True while the reader is at an experiment that they began with a solution. */
-  const isUnderWay = computed(() => part.value !== undefined && solution.value !== undefined);
+  /** True while the reader is at an experiment that they began with a solution, and haven't started over since. */
+  const isUnderWay = computed(() => {
+    // A reset, here or in a terminal, forgets the code that has passed, and a checkpoint replaces it with a step's.
+    const passedCode = bench()?.results.passedCode.value;
+    const hasSolved = passedCode !== undefined && passedCode.step === undefined;
+    return part.value !== undefined && solution.value !== undefined && hasSolved;
+  });
 
   /** True once the broken code has been graded. */
   const canUndo = computed(() => {
