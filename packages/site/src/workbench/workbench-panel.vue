@@ -59,6 +59,7 @@ const action = computed(() => {
   return findNextAction(bench, { panes, atTests: atTests.value, whenSolved });
 });
 
+panes?.yieldToTyping(() => openFiles.isTyping);
 for (const css of [runStyle, style]) addStyle(css);
 provide(eventListener, {
   select(event) {
@@ -105,7 +106,7 @@ onMounted(() => {
   codePane.value?.focus({ preventScroll: true });
   if (!experiment) openFiles.resumeTyping(listeners.signal);
   // Start with the counterexample that the lesson shows.
-  if (experiment?.requirementId && results.stage.value === "none") void bench.grade();
+  if (experiment?.requirementId && results.stage.value === "none") void bench.grade({ isAutomatic: true });
 });
 onBeforeUnmount(() => {
   listeners.abort();

@@ -22,6 +22,7 @@ import { LiveRun } from "../grader/live-run.ts";
 import type { BundleResult, ReplayRequest, WorkbenchExercise } from "../grader/messages.ts";
 import { acceptsOwnTests, OwnTests } from "../grader/own-tests.ts";
 import { describeProblem, SiteError } from "../supervision/problem.ts";
+import { locateFailure } from "./runs/selected-event.ts";
 
 const retryAction = "grade again";
 
@@ -73,6 +74,13 @@ export class Workbench {
   });
   /** The files on which that run was replayed. */
   readonly replayedFiles = computed(() => this.run.playedRun.value && this.filesByRun.get(this.run.playedRun.value));
+  /** The event at which the shown failure's run opens, and where it entered the learner's code. */
+  readonly failingEvent = computed(() => {
+    const playedRun = this.run.playedRun.value;
+    return playedRun && this.results.failure.value?.record.trace ? locateFailure(playedRun.run) : undefined;
+  });
+  /** True from when the learner asks for a grade until they go on to something else, such as typing. */
+  awaitsFailure = false;
   /**
    * True if a failing run was on the board when the latest grade began. It stays there until the grade has something
    * newer.
@@ -115,7 +123,8 @@ export class Workbench {
    * Grades the current files, as soon as the grader has loaded. That cancels a grade of earlier files. Typing alone
    * doesn't, so that the failing run stays on the board while the learner fixes it.
    */
-  async grade(): Promise<void> {
+  async grade({ isAutomatic = false } = {}): Promise<void> {
+    this.awaitsFailure = !isAutomatic;
     if (this.isGrading.value && !this.isOutdated.value) return;
 
     const keepsRun = this.isGrading.value && this.hadFailingRun.value;

@@ -269,6 +269,18 @@ function testOtherWaysIn(): void {
     await page.keyboard.type("!");
     await expect.poll(readDisk).toBe(save(`${fix} // here!`));
   });
+
+  it("stays in the file where the learner types when a save fails, and links to the failing line", async () => {
+    await page.getByRole("button", { name: "customer.ts", exact: true }).click();
+    await page.locator(".cm-content").focus();
+    saveInEditor(buggy);
+    const failingLine = page.getByRole("tabpanel", { name: "Result" }).getByRole("button", { name: "shop.ts:15" });
+    await failingLine.waitFor(longWait);
+    expect(await page.locator(".cm-content:focus").getAttribute("aria-label")).toBe("customer.ts");
+
+    await failingLine.click();
+    await page.locator(".cm-activeLine", { hasText: "onOrder(" }).waitFor();
+  });
 }
 
 function testLastRelease(): void {

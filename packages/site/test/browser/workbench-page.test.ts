@@ -60,7 +60,7 @@ describe("the workbench on a lesson's page", () => {
     expect(await bench.locator(".failure").textContent()).toContain("The shop shipped order 1 twice");
     const events = findRun(bench);
     await events.press("End");
-    await bench.getByRole("button", { name: "shop.ts:15" }).waitFor();
+    await bench.locator(".strip").getByRole("button", { name: "shop.ts:15" }).waitFor();
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
     expect(await findA11yViolations(page)).toEqual([]);
     await events.press("Home");
@@ -68,7 +68,7 @@ describe("the workbench on a lesson's page", () => {
     await keep(page, "failed-run-390-dark");
 
     await events.press("End");
-    await bench.getByRole("button", { name: "shop.ts:15" }).click();
+    await bench.locator(".strip").getByRole("button", { name: "shop.ts:15" }).click();
     await bench.locator(".cm-running.cm-activeLine").waitFor();
     await page.close();
   });

@@ -218,6 +218,23 @@ describe("a grade that fails", () => {
     await page.close();
   });
 
+  it("opens the failing line after Ctrl+Enter in another file, with a run or without", async () => {
+    const { page, bench } = await openLesson(browser, site, { width: 1280, height: 720 });
+    const gradeInOtherFile = async (line: string) => {
+      await bench.getByRole("button", { name: "customer.ts" }).click();
+      await bench.locator(".cm-content").press("Control+Enter");
+      await bench.locator(".cm-content:focus .cm-activeLine", { hasText: line }).waitFor(longWait);
+    };
+
+    await replaceLine(bench, "todo(", "      this.shipped.add(id;");
+    await gradeInOtherFile("add(id;");
+    await replaceLine(bench, "add(id;", "      this.shipped.clear();");
+    await gradeInOtherFile("onOrder(");
+    await replaceLine(bench, "clear()", '      todo("1: what now?");');
+    await gradeInOtherFile("what now?");
+    await page.close();
+  });
+
   it("opens the file of the selected event, and leaves the cursor alone until the reader presses Enter", async () => {
     const { page, bench } = await openLesson(browser, site, { width: 1280, height: 720 });
     const openFile = () => bench.locator(".files [aria-pressed=true]").textContent();

@@ -26,8 +26,6 @@ export class OpenFiles {
   private debounce: ReturnType<typeof setTimeout> | undefined;
   /** True while the learner edits in another program, so that this editor is free to follow the run. */
   private followsRun = false;
-  /** The file in which the selected event of a failing run entered the code. */
-  private eventPath: string | undefined;
 
   constructor(bench: Workbench) {
     this.bench = bench;
@@ -42,12 +40,9 @@ export class OpenFiles {
     this.editor = new Editor(parent, { ...settings, isOnDisk, onChange: (path, text) => this.write(path, text) });
 
     watch([this.allFiles, this.path], () => this.show(), { immediate: true });
-    watch(bench.results.viewedNumber, (step) => this.showTodo(this.findFirstTodo(step)), { immediate: true });
-    watch(bench.results.todo, (todo) => {
-      // The cursor stays where the learner has been typing.
-      const wouldInterrupt = bench.isOutdated.value || this.editor?.hasFocus || todo?.path === this.path.value;
-      if (!wouldInterrupt) this.showTodo(todo);
-    });
+    watch(bench.results.viewedNumber, (step) => this.showStep(step), { immediate: true });
+    // By then, the result has replaced the last failure's run with that of the new one.
+    watch(this.failingLine, (line, before) => this.showFailure(line, before), { flush: "post" });
     watch(this.marks, (marks) => this.editor?.mark(marks), { immediate: true });
     watch(bench.files.texts, () => this.checkSoon());
     if (isOnDisk) watch(bench.files.texts, (after, before) => this.showChange(before, after));
@@ -60,14 +55,15 @@ export class OpenFiles {
     });
   }
 
+  /** True if the page would interrupt the learner by moving. */
+  get isTyping(): boolean {
+    return this.editor?.hasFocus === true && !this.bench.awaitsFailure;
+  }
+
   /** Takes the learner back to where they were typing before a reload, and prepares for the next one. */
   resumeTyping(signal: AbortSignal): void {
     const focus = keepFocus(() => this.editor?.findFocus(), signal);
-    if (!focus || !this.allFiles.value.some(({ path }) => path === focus.path)) return;
-
-    this.path.value = focus.path;
-    this.show();
-    this.editor?.restoreFocus(focus);
+    if (focus && this.switchTo(focus.path)) this.editor?.restoreFocus(focus);
   }
 
   /** Switches to the learner's tests, creating the starter test if there are none. */
@@ -94,30 +90,21 @@ export class OpenFiles {
 
   /** Jumps to a location, if it is in one of the files. */
   goTo(location: SourceLocation): void {
-    if (!this.allFiles.value.some(({ path }) => path === location.path)) return;
-    this.path.value = location.path;
-    this.show();
-    this.editor?.goTo(location);
+    if (this.switchTo(location.path)) this.editor?.goTo(location);
   }
 
   /**
-   * Marks the lines that an event ran. It switches files for an event that the learner has chosen, after a save
-   * from outside, or when a failing run opens on another file. It never moves the cursor.
+   * Marks the lines that an event ran. It switches files for an event that the learner has chosen, or after a save
+   * from outside. It never moves the cursor.
    */
   showEvent(event: SelectedEvent | undefined): void {
     const location = event && locateEvent(event);
-    const isKnown = this.allFiles.value.some(({ path }) => path === location?.path);
-    const isTyping = this.editor?.hasFocus;
-    const fails = event?.run.told.some(({ broken }) => broken.length > 0);
-    const hasMoved = fails && location?.path !== this.eventPath;
-    this.eventPath = fails ? location?.path : undefined;
-    if (location && isKnown && (event.isChosen || this.followsRun || hasMoved) && !isTyping) {
-      this.path.value = location.path;
-      this.show();
-    }
+    const hasFocus = this.editor?.hasFocus;
+    if (event?.isChosen) this.bench.awaitsFailure = false;
+    if (location && (event.isChosen || this.followsRun) && !hasFocus) this.switchTo(location.path);
 
     this.editor?.markRunLines(event ? listRunLines(event) : []);
-    if (location?.path === this.path.value && !isTyping) this.editor?.reveal(location);
+    if (location?.path === this.path.value && !hasFocus) this.editor?.reveal(location);
   }
 
   close(): void {
@@ -132,17 +119,42 @@ export class OpenFiles {
     return createMarks([results.failure.value?.record.message ?? ""]);
   });
 
-  private findFirstTodo(step: number): SourceLocation | undefined {
-    return listTodos(this.bench.files.texts.value).find((candidate) => candidate.step === step);
+  /** Where the shown failure points: to its run's event, or else to its `todo` or to the line that its message names. */
+  private readonly failingLine = computed(() => {
+    const { failingEvent, isOutdated, results } = this.bench;
+    // Only the run is replayed after an edit, so the other lines may have moved.
+    if (failingEvent.value || isOutdated.value) return failingEvent.value?.location;
+    return results.todo.value ?? this.marks.value[0]?.location;
+  });
+
+  private showFailure(line: SourceLocation | undefined, before: SourceLocation | undefined): void {
+    if (!line || this.isTyping || this.atTests.value) return;
+    // A replay finds the line anew, but the learner may have left its file on purpose.
+    if (line.path === before?.path && line.path !== this.path.value) return;
+
+    const isOtherFile = line.path !== this.path.value;
+    if (!this.switchTo(line.path)) return;
+
+    // The cursor stays where the learner has been typing. In another file, it goes to where they'll type next.
+    const typesNext = this.editor?.hasFocus || line === this.bench.results.todo.value;
+    if (isOtherFile && typesNext) this.editor?.placeCursor(line);
+    else if (isOtherFile || this.bench.awaitsFailure) this.editor?.reveal(line);
   }
 
-  /** The focus stays where it is. */
-  private showTodo(todo: SourceLocation | undefined): void {
-    if (!todo || this.atTests.value) return;
+  /** Goes to a step's first `todo`. The focus stays where it is. */
+  private showStep(step: number): void {
+    this.bench.awaitsFailure = false;
+    const todo = listTodos(this.bench.files.texts.value).find((candidate) => candidate.step === step);
+    if (todo && !this.atTests.value && this.switchTo(todo.path)) this.editor?.placeCursor(todo);
+  }
 
-    this.path.value = todo.path;
+  /** Returns false if there is no such file. */
+  private switchTo(path: string): boolean {
+    if (!this.allFiles.value.some((file) => file.path === path)) return false;
+
+    this.path.value = path;
     this.show();
-    this.editor?.placeCursor(todo);
+    return true;
   }
 
   private show(): void {
@@ -160,6 +172,7 @@ export class OpenFiles {
 
   private write(path: string, text: string): void {
     const { files, tests } = this.bench;
+    this.bench.awaitsFailure = false;
     if (this.isTest(path)) tests?.files.write(path.slice(testFolder.length), text);
     else files.write(path, text);
   }

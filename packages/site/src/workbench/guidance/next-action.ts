@@ -29,7 +29,8 @@ export function findNextAction(bench: Workbench, { panes, atTests, whenSolved }:
     return tests.isGrading.value ? wait : { kind: "grade", label: "Grade tests", run: () => void tests.grade() };
 
   const grade: Action = { kind: "grade", label: "Grade", run: () => void bench.grade() };
-  const defaultAction = isGrading.value && !isOutdated.value ? wait : grade;
+  // The learner may ask for a grade that has already started by itself.
+  const defaultAction = isGrading.value && !isOutdated.value ? { ...wait, run: grade.run } : grade;
   if (!panes) return defaultAction;
 
   const { experiment, ending } = panes;

@@ -35,6 +35,7 @@ export class LessonPanes {
   private gradesEarlierWork = false;
   /** The step at which such a grade last stayed, to show why it works. */
   private explainedStep: LessonPart | undefined;
+  private isTyping = () => false;
 
   /** Call this from a component's `setup`, which then owns the watchers. */
   constructor(exercise: string) {
@@ -85,6 +86,11 @@ export class LessonPanes {
     this.gradesEarlierWork = cause === "visit";
   }
 
+  /** Keeps a grade from taking the learner to another step, or hiding the editor, while they type. */
+  yieldToTyping(isTyping: () => boolean): void {
+    this.isTyping = isTyping;
+  }
+
   /** On a phone, the editor is in a tab of its own. */
   showCode(): void {
     if (this.phone.matches) this.showTab("code");
@@ -108,7 +114,7 @@ export class LessonPanes {
     const hasStayed = this.stepAtSave === this.step.value;
     this.stepAtSave = undefined;
     if (this.experiment.isUnderWay.value) return this.ending.markSeen(this.experiment.part.value);
-    if (!results || !hasStayed || results.wasCancelled.value) return;
+    if (!results || !hasStayed || results.wasCancelled.value || this.isTyping()) return;
 
     const step = this.step.value;
     const isNextOpen = results.steps.value[results.openIndex.value - 1] === results.viewedStep.value;
@@ -150,7 +156,8 @@ export class LessonPanes {
     watch(hasResult, (isKnown) => {
       if (!isKnown || !awaitsResult) return;
       awaitsResult = false;
-      this.showTab("result");
+      const wouldHideTyping = this.phone.matches && this.isTyping();
+      if (!wouldHideTyping) this.showTab("result");
     });
   }
 }

@@ -5,6 +5,7 @@ import type { SourceLocation } from "../../grader/source-locations.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import RunBoard from "../runs/run-board.vue";
 import RunView from "../runs/run-view.vue";
+import LinkedMessage from "../widgets/linked-message.vue";
 import type { Workbench } from "../workbench.ts";
 import FailureReport from "./failure-report.vue";
 import PassedStep from "./passed-step.vue";
@@ -12,7 +13,7 @@ import TestsVerdict from "./tests-verdict.vue";
 
 const { bench, panes } = defineProps<{ bench: Workbench; panes?: LessonPanes; atTests: boolean }>();
 defineEmits<{ go: [place: SourceLocation]; tests: [] }>();
-const { tests, isGrading, isOutdated, results } = bench;
+const { tests, isGrading, isOutdated, failingEvent, results } = bench;
 const { failure, viewedStep, stage } = results;
 const pane = ref<HTMLElement>();
 const token = computed(() => failure.value?.record.trace);
@@ -26,6 +27,13 @@ const news = computed(() => {
   const isReplayed = bench.replayedFiles.value === bench.files.texts.value;
   const stillFails = isReplayed && bench.run.playedRun.value?.broken;
   return stillFails ? "This run still fails." : "This run failed before your change.";
+});
+const locationText = computed(() => {
+  if (!failingEvent.value) return undefined;
+
+  const { number, location } = failingEvent.value;
+  const isCall = bench.run.playedRun.value?.run.call?.hasRun === false;
+  return `${isCall ? "The call" : `Event ${number}`} runs ${location.path}:${location.line}`;
 });
 /** A new failure gets a new board, which opens at its own event. */
 const boardKey = ref(0);
@@ -59,6 +67,7 @@ watch([() => failure.value?.record.id, isPassed], () => pane.value?.scrollTo(0, 
       <p v-else-if="isGrading" class="report waiting">Checking {{ panes ? "this step" : "your code" }}…</p>
       <p v-else-if="panes && stage === 'none'" class="report waiting">Grade your code. If the checker finds a run that breaks it, you'll see that run here.</p>
       <RunBoard v-if="token || isRetrying" :key="boardKey" :run="bench.run" :is-grading="isRetrying">
+        <template #location><p v-if="locationText" class="location"><LinkedMessage :message="locationText" @go="$emit('go', $event)" /></p></template>
         <p v-if="news" class="news-of-run" role="status">{{ news }}</p>
         <p v-else-if="failure" class="requirement" :title="failure.record.title">Found by the requirement “{{ failure.record.id }}”</p>
       </RunBoard>

@@ -9,7 +9,10 @@ import type { LiveRun } from "../../grader/live-run.ts";
 import CallView from "../widgets/call-view.vue";
 import RunView from "./run-view.vue";
 
-/** The slot is the caption. A status such as "this run passes" replaces it, unless `isReplay` is set. */
+/**
+ * The default slot is the caption. A status such as "this run passes" replaces it, unless `isReplay` is set. The slot
+ * `location` says where the run or the call fails.
+ */
 const { run: liveRun } = defineProps<{ run: LiveRun; isGrading?: boolean; isReplay?: boolean; isStatic?: boolean }>();
 const { playedRun, problem } = liveRun;
 const isPlayingOn = ref(false);
@@ -51,6 +54,7 @@ function stopPlaying(): void {
   <p v-if="problem" class="broken" role="alert">{{ problem }}</p>
   <p v-else-if="!shown" class="report waiting" role="status">Replaying the run…</p>
   <CallView v-if="shown?.run.call" :call="shown.run.call">
+    <slot v-if="!shown.run.call.hasRun" name="location" />
     <p v-if="shown.holds && !isReplay" class="news-of-run" role="status">With your change, this call passes. {{ isGrading ? "Checking the others…" : "Grade to check the others." }}</p>
   </CallView>
   <RunView v-if="shown && playedRun && shown.run.call?.hasRun !== false" v-model:is-playing-on="isPlayingOn" :shown="isStatic ? { run: shown.run } : shown" @seek="liveRun.selectRow($event)" @move="(choice, rows) => liveRun.choose(choice, rows)">
@@ -65,7 +69,7 @@ function stopPlaying(): void {
       <slot v-else-if="isReplay" />
       <p v-else-if="playedRun.departure" class="news-of-run" role="status">Since your change, {{ playedRun.departure }}.</p>
       <p v-else-if="playedRun.holds" class="news-of-run" role="status">With your change, this run passes. {{ isGrading ? "Checking the others…" : "Grade to check the others." }}</p>
-      <slot v-else />
+      <template v-else><slot name="location" /><slot /></template>
     </template>
   </RunView>
 </template>

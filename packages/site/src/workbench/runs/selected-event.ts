@@ -57,6 +57,14 @@ export function locateEvent({ run, row }: Pick<SelectedEvent, "run" | "row">): S
   return listHandlers(run, row)[0];
 }
 
+/** The event at which a failing run opens, if it has entered the learner's code. */
+export function locateFailure(run: NarratedRun): { number: number; location: SourceLocation } | undefined {
+  const fails = run.told.some(({ broken }) => broken.length > 0);
+  const row = run.openingRow ?? run.rows.length - 1;
+  const location = fails ? locateEvent({ run, row }) : undefined;
+  return location && { number: run.rows[row]?.number ?? 0, location };
+}
+
 /** The selected event's path, and the lines at which it and the marked events entered each file. */
 export function listRunLines(event: SelectedEvent): RunLine[] {
   const { run, row: selectedRow } = event;

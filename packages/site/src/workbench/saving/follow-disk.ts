@@ -15,7 +15,7 @@ export function followDisk(bench: Workbench, onGrade: (cause: "save" | "visit") 
   const isGraded = () => results.stage.value === "ended" && !isOutdated.value;
   const grade = (cause: "save" | "visit") => {
     if (isGraded()) return;
-    void bench.grade();
+    void bench.grade({ isAutomatic: true });
     onGrade(cause);
   };
   const followHistory = () => results.setHistory(store.snapshot.value.history);
