@@ -33,6 +33,8 @@ test("without a folder, the page has the reference, its notes, each alternative 
     "How many orders can your number hold?",
   ])
     expect(withoutHighlighting(page)).toContain(text);
+  // The stored run of this bug has the message of an earlier version.
+  expect(page).toMatch(/"verdict">The shop shipped order 1 twice<\/p>\s*<p class="advice"><b>What must hold:/);
   expect(page).toContain("<strong>Design.</strong>");
   expect(page).toContain('<span class="keyword">class</span>');
   const count = (text: string) => page.split(text).length - 1;

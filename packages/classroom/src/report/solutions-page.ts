@@ -10,6 +10,7 @@ import { findKnownBugs, type KnownBug } from "./known-bugs.ts";
 import { renderCodeSpans, renderInlineMarkdown } from "./markup.ts";
 import { type Html, html, renderDocument } from "./page.ts";
 import { readReference, renderDiff, renderListing, renderNotes, renderReference } from "./sources.ts";
+import { renderAdvice } from "./submission/failures.ts";
 import { renderScriptedRun } from "./widgets.ts";
 
 /** @throws Error when a mutant doesn't apply to the reference */
@@ -46,14 +47,15 @@ function renderTitle({ id, title, outOf, visibility }: RequirementRecord): Html 
 
 function renderBug(task: string, bug: KnownBug, reference: Files, question: string | undefined): Html {
   const { name, mistake, texts, failure } = bug;
-  const verdict = failure?.message ?? "This bug no longer fails its requirement.";
+  const verdict = failure?.headline ?? "This bug no longer fails its requirement.";
 
   return html`<details class="misconception"><summary><h4>${renderInlineMarkdown(mistake)}</h4></summary>
-<section><div><p class="verdict">${renderCodeSpans(verdict)}</p><p class="remarks muted"></p>
+<section><div><p class="verdict">${renderCodeSpans(verdict)}</p>
+${failure && renderAdvice(failure, "instructor")}<p class="remarks muted"></p>
 ${question && html`<p><strong>Ask:</strong> ${renderInlineMarkdown(question)}</p>`}
 ${renderDiff({ ...reference, ...texts }, reference, "reference")}
 <p class="muted">In a terminal: <code>npm run grade -- ${shortNameOf(task)} --mutant ${name}</code></p></div>
-${renderScriptedRun(failure?.run, verdict)}</section></details>`;
+${renderScriptedRun(failure?.record.run, verdict)}</section></details>`;
 }
 
 /** The pages of a class's tasks, by task. A task whose solutions this copy of the course lacks has none. */
@@ -90,7 +92,9 @@ function hashSources(root: string, task: string): string {
   const isCache = (name: string) => name.startsWith(".") || name === "node_modules";
   const paths = [
     ...namesAt(solution).flatMap((name) => (isCache(name) ? [] : join(solution, name))),
-    ...["exercise.json", "given", "test", "grading"].map((name) => join(root, "exercises", task, name)),
+    ...["exercise.json", "README.md", "situations.json", "given", "test", "grading"].map((name) =>
+      join(root, "exercises", task, name),
+    ),
   ];
   return createHash("sha256").update(versionOf(root)).update(paths.map(hashFile).join()).digest("hex");
 }

@@ -28,12 +28,14 @@ export function createCauseTab(cause: Cause, total: number, view: View): Tab {
     if (!shown) return [];
     // A replay runs the code in the reader's own course folder.
     const replay = view.reader === "student" && shown.trace && renderReplay(shown);
+    const explanation = explainRecord(shown, view);
+    const { headline, record } = explanation;
     const body = html`<div class="finding" tabindex="0">
-<h3 class="verdict ${shown.status}">${linkLocations(explainRecord(shown, view).headline)}</h3>
-${renderAdvice(shown, view)}<div data-live>${comments}</div>
+<h3 class="verdict ${shown.status}">${linkLocations(headline)}</h3>
+${renderAdvice(explanation, view.reader)}<div data-live>${comments}</div>
 <p class="muted">${renderCodeSpans(describeRequirements(shown, others, total))} <span class="remarks"></span></p>
 ${replay}</div>
-${drawRun(shown.run, shown.message)}`;
+${drawRun(record.run, headline)}`;
     return { id: `${cause.id}-${index + 1}`, label: shown.id, body, classes: "failure" };
   });
 
@@ -79,17 +81,18 @@ function linkLocations(text: string): Html[] {
   return parts.map((part, index) => (index % 2 === 0 ? renderCodeSpans(part) : html`<a class="location">${part}</a>`));
 }
 
-function explainRecord(record: RequirementRecord, { report }: View): Explanation {
+export function explainRecord(record: RequirementRecord, { report }: View): Explanation {
   const { lesson, withDiagnosis } = getMaterials(report, record.exercise);
   return explain(lesson, withDiagnosis(record));
 }
 
-/** Hints are for students. Instructors have the questions in the notes. */
-export function renderAdvice(record: RequirementRecord, view: View): Html[] {
+/** What follows a failure's headline. Hints are for students, since instructors have the questions in the notes. */
+export function renderAdvice(explanation: Explanation, reader: View["reader"]): Html[] {
+  const { record } = explanation;
   if (record.status === "not-started") return [html`<p class="advice">The code stops at this <code>todo</code>.</p>`];
 
-  return listCauseLines(explainRecord(record, view)).flatMap((line) => {
-    if (line.kind === "hint" && view.reader === "instructor") return [];
+  return listCauseLines(explanation).flatMap((line) => {
+    if (line.kind === "hint" && reader === "instructor") return [];
     if (line.kind === "situation") return html`<p class="muted">${line.text}</p>`;
 
     const text = line.kind === "slip" ? linkLocations(line.text) : renderCodeSpans(line.text);

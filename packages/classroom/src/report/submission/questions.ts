@@ -6,7 +6,7 @@ import type { Cause } from "../causes.ts";
 import { renderCodeSpans, renderMarkdown } from "../markup.ts";
 import { type Html, html } from "../page.ts";
 import { renderRun, type Tab } from "../widgets.ts";
-import { renderAdvice } from "./failures.ts";
+import { explainRecord, renderAdvice } from "./failures.ts";
 import type { View } from "./view.ts";
 
 /** Of a long function, this many lines are shown on either side of the edit. */
@@ -77,10 +77,12 @@ function listEditedLines({ edit, source }: Question): Record<string, string> {
 }
 
 function renderAnswer({ answer }: Question, view: View): Html {
-  return html`<p class="verdict">${renderCodeSpans(answer.message)}</p>${renderAdvice({ ...answer, slips: [] }, view)}
+  const explanation = explainRecord({ ...answer, slips: [] }, view);
+  const { headline, record } = explanation;
+  return html`<p class="verdict">${renderCodeSpans(headline)}</p>${renderAdvice(explanation, view.reader)}
 <p class="muted">This is the shortest run that was found on the edited code. Others may be right too,
 and the lesson's rule may fit another design only loosely.</p>
-${renderRun(answer.run, answer.message)}`;
+${renderRun(record.run, headline)}`;
 }
 
 function renderLessonQuestions(root: string, task: string): Html | false {
