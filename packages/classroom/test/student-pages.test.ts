@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { failingRuns, type RequirementRecord } from "@workbook/grading";
+import type { Trace, TraceStep } from "@workbook/harness";
 import { writeFiles } from "@workbook/test-kit";
 import { decodeToken } from "@workbook/token";
 import { expect, test } from "vitest";
@@ -105,6 +106,28 @@ function runThatViolates(property: string): NonNullable<RequirementRecord["run"]
   };
 }
 
+/** The customer does nothing in event 1, and sends an unwanted order in event 2, which the shop ships in event 3. */
+function runThatShipsTooMuch(): Trace {
+  const run = runThatViolates("shipped only what is wanted");
+  const createStep = (node: string, effects: TraceStep["effects"]): TraceStep => ({
+    choice: { kind: "timer", node, name: "tick", early: false },
+    node,
+    effects,
+    sent: [],
+    lost: [],
+    printed: [],
+    path: [{ file: `${node}.ts`, line: 1, text: "", ran: true }],
+  });
+
+  const steps = [
+    ...run.steps,
+    createStep("customer", []),
+    createStep("customer", [{ kind: "send", to: "shop", message: { type: "order", id: 3 } }]),
+    createStep("shop", [{ kind: "emit", observation: { shipped: 3 } }]),
+  ];
+  return { ...run, nodes: ["shop", "customer"], steps, violation: { ...run.violation!, step: 3 } };
+}
+
 test("a student reads the broken guarantee, and the step's hints, if the run doesn't show the cause", () => {
   const run = runThatViolates("shipped only what is wanted");
   const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
@@ -152,6 +175,26 @@ test("failures that break one rule share a tab, and only instructors get the que
   for (const page of [student, instructor]) expect(page.match(/class="panel cause"/g)).toHaveLength(1);
   expect(instructor).toMatch(/Rule 1: what to ask.*How many orders can your number hold/s);
   expect(student).not.toMatch(/what to ask|How many orders/);
+});
+
+test("two sentences of one rule have tabs with different labels, and share the rule's questions", () => {
+  const failed = { points: 0, status: "failed" } as const;
+  const { instructor } = pagesFor({
+    records: [
+      record({ ...failed, id: "heard", run: runThatViolates("repeats only after waiting") }),
+      record({ ...failed, id: "shipped", run: runThatShipsTooMuch() }),
+    ],
+  });
+  expect(instructor.match(/Rule \d[^<]*(?= <span class="low">)/g)).toEqual(["Rule 3 (heard)", "Rule 3 (shipped)"]);
+  expect(instructor.match(/Rule 3: what to ask/g)).toHaveLength(1);
+});
+
+test("a stored run points to the events that the lesson cites today", () => {
+  const run = runThatShipsTooMuch();
+  const stored = { ...run, violation: { ...run.violation!, citedSteps: [1] } };
+  const { student } = pagesFor({ records: [record({ points: 0, status: "failed", run: stored })] });
+  expect(student).toContain("(rule 3; see events 2 and 3)");
+  expect(student).toContain('"openingRow":3');
 });
 
 test("the known bug that a student's code contains comes first, whatever its comments and spaces are", () => {

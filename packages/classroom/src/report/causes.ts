@@ -13,9 +13,11 @@ import type { Report } from "./page.ts";
 export interface Cause {
   /** The same for all students who have this cause in this task. */
   readonly id: string;
-  /** A word or two, for a tab: `Rule 1`. */
+  /** A word or two: `Rule 1`. Several causes can break one rule. */
+  readonly name: string;
+  /** For a tab: the name, with the first requirement if another cause has the same name. */
   readonly label: string;
-  /** The label with the broken sentence. */
+  /** The name with the broken sentence. */
   readonly title: string;
   readonly rules: readonly number[];
   /** For each of the rules, the sentence that is broken. */
@@ -43,12 +45,15 @@ export function listCauses(report: Report, records: readonly RequirementRecord[]
   }));
   const groups = grouped(named, ({ record, key }) => key ?? `says ${record.message}`);
 
-  return [...groups.values()].flatMap(([first, ...others]) => {
+  return [...groups.values()].flatMap(([first, ...others], _, all) => {
     if (!first) return [];
-    const { record, key = `requirement ${record.id}`, label, title, rules = [], sentences = [] } = first;
+
+    const { record, key = `requirement ${record.id}`, name, title, rules = [], sentences = [] } = first;
+    const isAmbiguous = all.some(([other]) => other !== first && other?.name === name);
     return {
       id: `${task}-${sha256(key, 6)}`,
-      label,
+      name,
+      label: isAmbiguous ? `${name} (${record.id})` : name,
       title,
       rules,
       sentences,
@@ -57,32 +62,32 @@ export function listCauses(report: Report, records: readonly RequirementRecord[]
   });
 }
 
-interface CauseName extends Pick<Cause, "label" | "title"> {
+interface CauseName extends Pick<Cause, "name" | "title"> {
   /** Absent if only the message tells which failures belong together. */
   readonly key?: string;
   readonly rules?: readonly number[];
   readonly sentences?: readonly string[];
 }
 
-const loadFailure: CauseName = { key: "load", label: "Doesn't load", title: "The code doesn't load." };
+const loadFailure: CauseName = { key: "load", name: "Doesn't load", title: "The code doesn't load." };
 
 function nameCause(lesson: Lesson, record: RequirementRecord): CauseName {
-  if (record.status === "not-started") return { key: "todo", label: "Unfinished", title: "The code stops at a todo." };
+  if (record.status === "not-started") return { key: "todo", name: "Unfinished", title: "The code stops at a todo." };
 
   const { rules, guarantee } = explain(lesson, record);
   if (rules.length > 0) {
     const sorted = rules.toSorted((left, right) => left.number - right.number);
     const numbers = sorted.map(({ number }) => number);
-    const label = `Rule ${numbers.join(" or ")}`;
+    const name = `Rule ${numbers.join(" or ")}`;
     const sentences = sorted.map(({ text }) => text);
-    const title = `${label}. ${sentences.join(" ")}`;
-    return { key: `rules ${numbers} ${sentences}`, label, title, rules: numbers, sentences };
+    const title = `${name}. ${sentences.join(" ")}`;
+    return { key: `rules ${numbers} ${sentences}`, name, title, rules: numbers, sentences };
   }
 
   const property = record.run?.violation?.property;
-  if (property === undefined) return { label: record.id, title: `Fails ${record.id}: ${record.title}` };
+  if (property === undefined) return { name: record.id, title: `Fails ${record.id}: ${record.title}` };
 
   // A property without a guarantee of its own is worded as its requirement, so it can have several titles.
   const title = guarantee ?? `Violates “${property}”`;
-  return { key: `property ${property} ${title}`, label: record.id, title };
+  return { key: `property ${property} ${title}`, name: record.id, title };
 }

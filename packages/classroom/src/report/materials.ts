@@ -1,6 +1,7 @@
 /** Loads a task's lesson, starter, reference solution and known bugs, once for all the pages of a report. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { markCitedSteps } from "@workbook/grading/citation";
 import { readExercise, readLesson, readQuestions } from "@workbook/grading/course";
 import { diagnose, type Graded, type Lesson } from "@workbook/grading/feedback";
 import { memoize, starterFolder } from "@workbook/intake/internal";
@@ -44,12 +45,19 @@ function readMaterials(root: string, task: string) {
 }
 
 /**
- * Works out which rule of the lesson a failing run breaks. It uses a copy of the run to save memory: `diagnose` caches
- * data for as long as the run's steps are alive, and the originals live until the report is done.
+ * Works out which rule of the lesson a failing run breaks, and in which events. A stored run has the events that the
+ * lesson cited back then, which needn't go with today's rule.
+ *
+ * It uses a copy of the run to save memory: `diagnose` caches data for as long as the run's steps are alive, and the
+ * originals live until the report is done.
  */
 function addDiagnosis(lesson: Lesson, record: Graded): Graded {
-  const run = record.run && { ...record.run, steps: [...record.run.steps] };
-  return { ...record, diagnosis: diagnose(lesson, { ...record, run }) };
+  const { run, id } = record;
+  if (!run?.violation) return { ...record, diagnosis: diagnose(lesson, record) };
+
+  const { citedSteps: _stored, ...violation } = run.violation;
+  const copy = markCitedSteps(lesson, { ...run, violation, steps: [...run.steps] }, id);
+  return { ...record, run: { ...copy, steps: run.steps }, diagnosis: diagnose(lesson, { ...record, run: copy }) };
 }
 
 /** Reads the mutants, which are buggy versions of the reference. */

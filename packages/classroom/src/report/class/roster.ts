@@ -56,7 +56,7 @@ ${renderOption(undecided)}${optionGroups}</select>
 
 function renderCauseCell({ student, task, records }: Standing, report: Report): Html {
   const [cause] = listCauses(report, records);
-  return html`<td>${cause && html`<a href="instructor/${student}.html#${task}">${cause.label}</a>`}</td>`;
+  return html`<td>${cause && html`<a href="instructor/${student}.html#${task}">${cause.name}</a>`}</td>`;
 }
 
 /** A cell with the points of a student for a task, or the reason why there are none. */

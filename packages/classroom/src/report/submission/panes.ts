@@ -1,7 +1,7 @@
 /** Renders an attempt in two panes: what the grader found on the left, and the student's code on the right. */
 import { isSameCode } from "@workbook/grading/internal/work-state";
 import { firstOf } from "@workbook/harness/internal";
-import { isTests, shortNameOf } from "@workbook/intake/internal";
+import { grouped, isTests, shortNameOf } from "@workbook/intake/internal";
 import { abbreviateTask } from "../../downloads/store-download.ts";
 import type { Grade } from "../../grade/gradebook.ts";
 import { countedAttempt, findCountedFolder, readCountedFiles, type ScoredAttempt } from "../../standings/attempts.ts";
@@ -120,11 +120,9 @@ function createSolutionTabs(standing: Standing, files: Files, causes: readonly C
   const { reference, notes } = getMaterials(report, task);
 
   // Several causes can break one rule, and would repeat its questions.
-  const labels = [...new Set(causes.map(({ label }) => label))];
-  const questions = labels.map((label) => {
-    const namesakes = causes.filter((cause) => cause.label === label);
-    return renderQuestions(task, namesakes, files, report);
-  });
+  const questions = [...grouped(causes, ({ name }) => name).values()].map((namesakes) =>
+    renderQuestions(task, namesakes, files, report),
+  );
   const oralCheck = hasControls(view) && listCommands(standing, view)["Oral check"];
   const notesBody = html`${questions}${oralCheck && html`<h3>For an oral check</h3>${renderCommand(oralCheck)}`}<h3>Notes on the reference</h3>
 ${notes || html`<p>This exercise has no notes.</p>`}`;
@@ -145,7 +143,7 @@ ${notes || html`<p>This exercise has no notes.</p>`}`;
  * instructor has to judge which of these bugs the code really has, if any.
  */
 function renderQuestions(task: string, causes: readonly Cause[], files: Files, report: Report): Html | false {
-  const { label, rules } = firstOf(causes);
+  const { name, rules } = firstOf(causes);
   const records = causes.flatMap((cause) => cause.records);
   const failures = records.filter(({ run }) => run);
   const bugs = getMaterials(report, task).knownBugs.filter(({ fails, breaks = 0 }) =>
@@ -158,7 +156,7 @@ function renderQuestions(task: string, causes: readonly Cause[], files: Files, r
     ({ mistake, question }) =>
       html`<dt>Known bug: ${renderInlineMarkdown(mistake)}</dt><dd>${renderInlineMarkdown(question)}</dd>`,
   );
-  return html`<h3>${label}: what to ask</h3><dl>${items}</dl>
+  return html`<h3>${name}: what to ask</h3><dl>${items}</dl>
 ${links.length > 0 && html`<p>Known bugs with their runs:${links.map((link) => html` ${link}`)}</p>`}`;
 }
 
