@@ -13,7 +13,7 @@ import { layOutForReader } from "../analysis/slice.ts";
 import { describeContext, type Layout } from "../layout/layout.ts";
 import { wrapWithin } from "../strings/printable.ts";
 import { describeFinalStates, describeSending, listRowChanges } from "../words/event-details.ts";
-import { narrateRepeats } from "../words/narration.ts";
+import { narrate } from "../words/narration.ts";
 import { listRemarks } from "../words/setup.ts";
 import { drawFailedCall } from "./call-text.ts";
 import { CompactRun, describeHangOf } from "./compact-run.ts";
@@ -84,7 +84,7 @@ export function layOutForText(trace: Trace): Layout {
 /** The body of the long form: all events, between two lines with the nodes' names, and then how the run ends. */
 function drawEveryEvent(trace: Trace, layout: Layout, width: number): TextLine[] {
   // Beside each event is a sentence on what happens, with details on what the node sends and what it changes.
-  const narration = narrateRepeats(trace);
+  const narration = narrate(trace);
   const changes = listRowChanges(trace, layout.rows);
   const wordsOf = (row: number) => ({
     sentence: itemAt(narration, row).text,

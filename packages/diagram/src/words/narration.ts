@@ -38,8 +38,6 @@ export function narrate(trace: Trace): NarratedRow[] {
   }));
 }
 
-export const narrateRepeats = narrate;
-
 /** The complete narration: a numbered text per row, followed by the violation and the waiting nodes. */
 export function story(trace: Trace): string[] {
   const rows = narrate(trace).map(({ number, time, text }) => {

@@ -34,6 +34,7 @@ it("an experiment opens its file, shows the run that the lesson describes, and c
   await button.click();
   await button.getByText("Undo the change").waitFor(longWait);
   expect(await page.locator("#result-pane").textContent()).toContain("never files the receipt for order 1");
+  await bench.locator(".cm-running", { hasText: "onOrder(" }).waitFor();
   await keep(page, "experiment-fails");
 
   await page.reload();
