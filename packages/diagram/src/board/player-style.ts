@@ -85,7 +85,6 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .path small{margin-left:auto;padding-left:12px;line-height:18px;color:var(--ink);font-style:italic}
 .path .ran{background:var(--dawn);border-color:var(--now)}
 .path :is(.header,.return){margin-top:3px}
-.path .return::before{content:"↩";position:absolute;left:29px;font-size:12px;line-height:18px;color:var(--soft)}
 .path .header code,.path .cut small{font-weight:700}
 .other-event{margin-top:6px;border-top:1px solid var(--line)}
 .other-event button{min-height:24px;padding:0 6px;font-size:13px;color:var(--ink);background:none;text-decoration:underline var(--edge);text-underline-offset:3px;outline-offset:-2px}

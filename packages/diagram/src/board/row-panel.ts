@@ -113,11 +113,11 @@ function renderCode({ path, code }: RowDetails, into: HTMLElement): void {
 }
 
 function renderPathLine(noted: NotedLine, previous: NotedLine | undefined, into: HTMLElement): void {
-  const { file, line, text, ran, startsFunction, isReturn, note, isCut, isChanged } = noted;
+  const { file, line, text, ran, startsFunction, functionLine, note, isCut, isChanged } = noted;
   const row = html("p", {}, into);
   row.classList.toggle("ran", ran);
   row.classList.toggle("header", startsFunction);
-  row.classList.toggle("return", isReturn === true);
+  row.classList.toggle("return", !startsFunction && functionLine !== previous?.functionLine);
   row.classList.toggle("cut", isCut);
 
   html("span", {}, row, String(line));
