@@ -11,7 +11,7 @@ export { drawCallPage, drawCallSvg } from "./figure/call-picture.ts";
 export { labelRun } from "./labels/run-labels.ts";
 export { describeContext, type Layout, layOut } from "./layout/layout.ts";
 export { buildRows, type PlacedMark } from "./layout/rows.ts";
-export { escapeHtml, printable, shortenNames, wrapWithin } from "./strings/printable.ts";
+export { clip, escapeHtml, printable, shortenNames, wrapWithin } from "./strings/printable.ts";
 export { plotRun } from "./svg/plot.ts";
 export { drawCall } from "./text/call-text.ts";
 export { drawInOrder } from "./text/code-listing.ts";

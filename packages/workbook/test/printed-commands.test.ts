@@ -90,7 +90,9 @@ describe.runIf(process.platform !== "win32")("with a POSIX shell", () => {
       expect(shell.type(`npm run grade -- ${location}`).out).toContain("stops at this todo");
 
       shell.save("(;");
-      expect(shell.type("npm run grade").out).toContain(location);
+      const { out } = shell.type("npm run grade");
+      expect(out).toContain(location);
+      expect(out).toMatch(/code: +\(;\n/);
     });
 
     it("grade takes another exercise in place of the folder's own", () => {

@@ -217,7 +217,7 @@ export function advise(
     return [feedback.position?.step, `To do: ${describeTodo(root, feedback.todo, target)}`, todoAdvice].filter(isText);
 
   const { record, verdict } = failure;
-  const location = locateVerdict(root, record, target);
+  const location = locateVerdict(root, record, target)?.place;
   const fileLines = location ? [`File: ${location}`] : [];
   const vanishedWork = isLearnerWork(target) ? describeVanishedWork(root, [exercise]) : undefined;
   if (failedToLoad(record)) return [`${verdict.text}: ${record.message}`, ...fileLines, vanishedWork].filter(isText);

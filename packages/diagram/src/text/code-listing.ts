@@ -43,7 +43,10 @@ export function drawListing(trace: Trace, rows: readonly Row[], shownRows: reado
   const functions = groupByFunction(paths.flat());
   if (functions.length === 0) return drawParagraph(`None of your code ran in ${nameEvents(events)}.`, width);
 
-  const ranked = rankLines(paths);
+  const { citedSteps = [] } = trace.violation ?? {};
+  const isCited = (row: number) => itemAt(rows, row).steps.some((step) => citedSteps.includes(step));
+  const citedPaths = paths.filter((_, index) => isCited(itemAt(shownRows, index)));
+  const ranked = rankLines(paths, citedPaths.length > 0 ? citedPaths : paths);
   const legend = ranked.some(({ isChanged }) => isChanged) ? " You've changed those with +." : "";
   const caveat = trace.violation ? " The bug may be elsewhere." : "";
   const title = drawParagraph(`These lines ran in ${nameEvents(events)}.${legend}${caveat}`, width);
@@ -143,10 +146,10 @@ function describeByEvent(visits: readonly Visit[], part: "outcome" | "action", e
 }
 
 /**
- * The changed lines, the last conditions of the function in which each event begins, and then the other lines of one event
- * after the other. Sharing all the room evenly would leave too little of any event.
+ * The changed lines come first. Next, each leading event gets the last conditions of the function in which it begins, and
+ * its log records. The other lines go by event, because sharing all the room evenly would leave too little of any.
  */
-function rankLines(paths: readonly (readonly Visit[])[]): Visit[] {
+function rankLines(paths: readonly (readonly Visit[])[], leading: readonly (readonly Visit[])[]): Visit[] {
   const byWeight = paths.flatMap((path) => {
     const weigh = (line: Visit) => {
       if (line === path.at(-1)) return 3;
@@ -157,10 +160,11 @@ function rankLines(paths: readonly (readonly Visit[])[]): Visit[] {
     return lines.reverse().sort((left, right) => weigh(right) - weigh(left));
   });
 
-  const guards = paths.flatMap((path) =>
+  const guards = leading.flatMap((path) =>
     path.filter((line) => line.outcome !== "" && isSameFunction(line, firstOf(path))).slice(-maxGuards),
   );
-  const ranked = [...byWeight.filter(({ isChanged }) => isChanged), ...guards, ...byWeight];
+  const records = leading.flat().filter(({ writesLog }) => writesLog);
+  const ranked = [...byWeight.filter(({ isChanged }) => isChanged), ...guards, ...records, ...byWeight];
   return groupBy(ranked, isSameLine).map(firstOf);
 }
 

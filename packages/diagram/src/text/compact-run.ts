@@ -34,6 +34,7 @@ export interface FittedRun {
 
 /** When events are left out anyway, a marked one may take this many lines before an unimportant one gets any. */
 const markedLines = 3;
+/** Only a text from the learner's code, such as a huge message, makes a sentence longer than this. */
 const maxLinesPerEvent = 12;
 /** If both don't fit, the code may take all the height except for this much of the run, and at least half. */
 const minRunLines = 12;
@@ -139,7 +140,7 @@ export class CompactRun {
 
   /** The lines for the whole sentences of the events that no fold may hide. */
   private countEssentialLines(drawing: TextDrawing): number {
-    return this.fold(0).reduce((sum, row) => sum + drawing.measure(row).sentence, 0);
+    return this.fold(0).reduce((sum, row) => sum + measureSentence(drawing, row), 0);
   }
 
   private fit(width: number, height: number, widens: boolean) {
@@ -149,7 +150,7 @@ export class CompactRun {
     // The lines around the events give way to the events that no fold may hide, and to the count of the others.
     let room = height;
     const [violationRow = 0, ...markedRows] = this.fold(0);
-    const leastCount = drawing.measure(violationRow).sentence + markedRows.length;
+    const leastCount = measureSentence(drawing, violationRow) + markedRows.length;
     const otherCount = layout.rows.length - markedRows.length - 1;
     const reserve = (lines: readonly TextLine[]) => {
       const kept = room - lines.length >= leastCount + Math.min(1, otherCount) ? lines : [];
@@ -180,7 +181,7 @@ export class CompactRun {
   private allocate(drawing: TextDrawing, height: number): Map<number, number> {
     // The violation's sentence is never cut.
     const essentialRows = this.fold(0);
-    const lineCounts = new Map(essentialRows.slice(0, 1).map((row) => [row, drawing.measure(row).sentence]));
+    const lineCounts = new Map(essentialRows.slice(0, 1).map((row) => [row, measureSentence(drawing, row)]));
     let spareLines = height - ([...lineCounts.values()][0] ?? 0);
     const grant = (rows: readonly number[], countLines: (row: number) => number) => {
       for (const row of rows) {
@@ -194,7 +195,7 @@ export class CompactRun {
 
     const rows = this.listRows(height);
     grant(essentialRows, () => 1);
-    grant(essentialRows, (row) => drawing.measure(row).sentence);
+    grant(essentialRows, (row) => measureSentence(drawing, row));
 
     const fitsWhole = this.layout.rows.length - essentialRows.length <= spareLines;
     grant(fitsWhole ? rows : this.listKeyRows(), () => 1);
@@ -234,6 +235,10 @@ export class CompactRun {
     const details = [...omitted, ...changes.map(({ text }) => text)];
     return { sentence, sentenceAfterLabel: hasLabel ? sentence : this.caption(row).sentence, details };
   }
+}
+
+function measureSentence(drawing: TextDrawing, row: number): number {
+  return Math.min(maxLinesPerEvent, drawing.measure(row).sentence);
 }
 
 export function describeHangOf(trace: Trace, { rows, loopRow = rows.length }: Layout): string {

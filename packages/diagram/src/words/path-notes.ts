@@ -20,6 +20,7 @@ export interface NotedLine {
   readonly action: string;
   /** The outcome and the action. */
   readonly note: string;
+  readonly writesLog: boolean;
   /** True if the node crashed at this line. */
   readonly isCut: boolean;
   /** True if the learner has changed it since their code last passed a step. */
@@ -30,6 +31,7 @@ export interface NotedLine {
 const maxEffectsInNote = 3;
 /** Nodes that start together may each do something different on the same line. */
 const maxNotesPerLine = 3;
+const logEffects = new Set<TracedEffect["kind"] | undefined>(["write", "force", "compact"]);
 
 /**
  * The lines of a row's steps, as they ran. Nodes of one class start on the same lines, which appear once.
@@ -47,7 +49,8 @@ export function describePath(trace: Trace, steps: readonly number[], { isSelecti
       // A step's path has a line twice if other effects came between two of its own.
       const isRepeated = path.find((other) => isSameLine(other, line)) !== line;
       const location = `${line.file}:${line.line}${isRepeated ? " again" : ""}`;
-      const visit = { ...line, functionLine: findHeader(line, path).line, action: describeActions(trace, step, line) };
+      const functionLine = findHeader(line, path).line;
+      const visit = { ...line, functionLine, ...describeActions(trace, step, line) };
       visitsByLocation.set(location, [...(visitsByLocation.get(location) ?? []), visit]);
     }
 
@@ -57,7 +60,7 @@ export function describePath(trace: Trace, steps: readonly number[], { isSelecti
   });
 }
 
-type Visit = PathLine & Pick<NotedLine, "functionLine" | "action">;
+type Visit = PathLine & Pick<NotedLine, "functionLine" | "action" | "writesLog">;
 
 /** The lines to show of each step. */
 function choosePaths(trace: Trace, steps: readonly number[], isSelective: boolean): Map<number, readonly PathLine[]> {
@@ -74,14 +77,24 @@ function choosePaths(trace: Trace, steps: readonly number[], isSelective: boolea
 }
 
 function mergeVisits(visits: readonly Visit[]): NotedLine {
-  const { file, line, text, functionLine, effects, startsFunction = false, isCut = false, ran } = lastOf(visits);
+  const {
+    file,
+    line,
+    text,
+    functionLine,
+    effects,
+    writesLog,
+    startsFunction = false,
+    isCut = false,
+    ran,
+  } = lastOf(visits);
   const joinDistinct = (notes: string[]) => [...new Set(notes)].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
   const outcome = joinDistinct(visits.map(({ outcomes = [] }) => outcomes.join(", then ")));
   const action = joinDistinct(visits.map(({ action }) => action));
 
   const note = [outcome, action].filter(Boolean).join("; ");
   const hasRun = ran && (!isCut || effects !== undefined);
-  return { file, line, text, ran: hasRun, startsFunction, functionLine, outcome, action, note, isCut };
+  return { file, line, text, ran: hasRun, startsFunction, functionLine, outcome, action, note, writesLog, isCut };
 }
 
 function isChanged({ violation }: Trace, line: PathLine | NotedLine): boolean {
@@ -92,13 +105,15 @@ export function isSameLine(left: Pick<NotedLine, "file" | "line">, right: Pick<N
   return left.file === right.file && left.line === right.line;
 }
 
-function describeActions(trace: Trace, step: number, { effects = [], isCut }: PathLine): string {
+function describeActions(trace: Trace, step: number, { effects = [], isCut }: PathLine) {
   const actions = describeEffects(trace, step, effects);
   const parts = actions.slice(0, maxEffectsInNote);
   if (actions.length > maxEffectsInNote) parts.push(`${actions.length - maxEffectsInNote} more`);
 
   if (isCut) parts.push(actions.length > 0 ? "crashes before the next one" : "crashes before this");
-  return parts.join("; ");
+
+  const kinds = effects.map((index) => trace.steps[step]?.effects[index]?.kind);
+  return { action: parts.join("; "), writesLog: kinds.some((kind) => logEffects.has(kind)) };
 }
 
 /** The effects have the labels that the diagram gives them. The same message to several nodes is one action. */

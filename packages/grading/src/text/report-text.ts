@@ -4,13 +4,14 @@
  *
  * @packageDocumentation
  */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeSource, homeOf, isFile, isFolder, shownPath, type Target, workFolder } from "@workbook/compiler/target";
 import { describeSetup } from "@workbook/diagram/internal";
 import { isLearnerWork, type RequirementRecord } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
 import { shortName } from "../course/exercise.ts";
-import { readLiveSources } from "../course/live-sources.ts";
+import { readLiveSources, unlessDeleted } from "../course/live-sources.ts";
 import { npmRun } from "../course/shell-folder.ts";
 import { isTestFile } from "../course/source-tests.ts";
 import { toChoiceCommand } from "../feedback/cause-lines.ts";
@@ -102,13 +103,17 @@ export function describeReplay(
     : replayCommand(trace, root, target);
 }
 
-/** A verdict names a line as `shop.ts:18`, and many exercises share file names. This is its whole path, if any. */
-export function locateVerdict(root: string, record: RequirementRecord, { kind, dir }: Target): string | undefined {
+/** A verdict names a line as `shop.ts:18`, and many exercises share file names. This finds its whole path, and its code. */
+export function locateVerdict(root: string, record: RequirementRecord, { kind, dir }: Target) {
   const [, path, line] = /^([^\s:]+):(\d+)/.exec(record.message) ?? [];
   if (path === undefined || kind !== "submission") return undefined;
 
   const file = join(dir ?? workFolder(root, record.exercise), path);
-  return isFile(file) ? `${shownPath(homeOf(root), file)}:${line}` : undefined;
+  if (!isFile(file)) return undefined;
+
+  const source = unlessDeleted(() => decodeSource(readFileSync(file))) ?? "";
+  const code = source.split(/\r\n?|\n/)[Number(line) - 1] ?? "";
+  return { place: `${shownPath(homeOf(root), file)}:${line}`, code: code.trim() };
 }
 
 /** The question of the `todo` that a requirement ran into, after its file and line. */

@@ -15,8 +15,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "@workbook/course/internal/installation";
-import { drawRunAndCode } from "@workbook/grading/internal/failure-text";
-import { describeEvidence } from "@workbook/diagram/internal";
+import { clip, describeEvidence, printable } from "@workbook/diagram/internal";
 import { printAnomaly } from "@workbook/diagram/internal/anomaly";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { locateSources, readLesson, shortName, stateFolder } from "@workbook/grading/course";
@@ -32,6 +31,7 @@ import {
   summarizeProof,
   todoAdvice,
 } from "@workbook/grading/feedback";
+import { drawRunAndCode } from "@workbook/grading/internal/failure-text";
 import {
   describeReplay,
   describeTodo,
@@ -57,6 +57,7 @@ const stepIcons: Record<string, string> = { "✓": green("✓"), "✗": red("✗
 const idWidth = 17;
 const pointsWidth = 6;
 const indentation = 6;
+const maxCodeColumns = 200;
 const titleColumn = 4 + idWidth + pointsWidth + 2;
 
 /** A requirement's line in a list: its status, id, points and title. */
@@ -267,7 +268,9 @@ function followUpLines(failure: Explanation, { records, target, typeErrors }: Ex
   const location = locateVerdict(root, record, target);
 
   const lines: string[] = [];
-  if (location) lines.push(labelled("file", location));
+  if (location) lines.push(labelled("file", location.place));
+  // A run's listing has the line already.
+  if (location?.code && !record.run) lines.push(labelled("code", clip(printable(location.code), maxCodeColumns)));
   for (const error of typeErrors) lines.push(`${yellow("types:")}    ${error}`);
   lines.push(...runPointers(record, target));
   if (failureCount > 1 && !failedToLoad(record)) lines.push(dim("To see every run, add --all."));
