@@ -115,7 +115,7 @@ describe("a listing", () => {
 
   it("names the functions that don't fit, with their folder", async () => {
     expect(drawCode(new CompactRun(await playBranches(), "exercises/00/src"), 4).slice(1)).toEqual([
-      " 3 async onTimer() { node.ts:3, events 1 and 2 (1 of 2 lines)",
+      " 3 async onTimer() { node.ts:3, events 1 and 2 (1 more ran)",
       " 4 if (this.isDue()) return; ← false in event 1, true in 2",
       "Also ran: isDue (exercises/00/src/node.ts:6), retry (node.ts:8)",
     ]);

@@ -216,7 +216,7 @@ describe("a diagram in text", () => {
       "
       loners
 
-          night  stillborn  ■ forced to disk  □ logged, not forced
+          night  stillborn  ■ forced to disk
         0 ├      │  night starts and sends “tick” to night.
         1 │      ╳  stillborn starts and crashes before it does anything.
         2 │      ■  stillborn restarts, forces “born” to its log, and reports “a cry”.
@@ -224,7 +224,7 @@ describe("a diagram in text", () => {
         4 ■      │  night wakes up, replaces its log with “dawn”, and writes “egg n=1”
           │      │  to its log. night writes “egg n=2” to its log.
         5 ╳      │  night crashes, losing “egg n=2”, which it had not forced.
-          night  stillborn  ■ forced to disk  □ logged, not forced
+          night  stillborn  ■ forced to disk
           At the end: night down.
       "
     `);

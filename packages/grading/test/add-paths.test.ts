@@ -108,7 +108,7 @@ it("a fitted run keeps the line with the effect, and counts the lines that it le
   const shownCount = lines.filter((line) => /^ +\d+ +this\.(x|ctx\.send\(from)/.test(line)).length;
   expect(lines.length).toBeLessThanOrEqual(12);
   expect(lines.join("\n")).toContain(pong);
-  expect(lines.join("\n")).toContain(`event 1 (${shownCount} of 21 lines)`);
+  expect(lines.join("\n")).toContain(`event 1 (${21 - shownCount} more ran)`);
 });
 
 it("a fitted run keeps the line with the effect, however many conditions follow it", async () => {

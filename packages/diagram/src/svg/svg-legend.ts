@@ -28,7 +28,7 @@ const markMeanings = [
 const lineGap = 3;
 const color = "var(--soft)";
 
-export function listMarkMeanings(marks: readonly { readonly kind: string }[]) {
+export function listMarkMeanings(marks: Figure["marks"]) {
   return markMeanings.filter(([kind]) => marks.some((mark) => mark.kind === kind));
 }
 

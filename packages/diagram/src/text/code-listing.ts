@@ -172,7 +172,7 @@ function drawKept(functions: readonly ListedFunction[], kept: readonly Visit[], 
   const shown = functions.filter(({ header }) => kept.some((line) => isSameFunction(line, header)));
   const code = shown.flatMap(({ header, events, body }) => {
     const lines = body.filter((line) => kept.some((other) => isSameLine(other, line)));
-    const omitted = lines.length < body.length ? ` (${lines.length} of ${body.length} lines)` : "";
+    const omitted = lines.length < body.length ? ` (${body.length - lines.length} more ran)` : "";
     return drawFunction(header, `${locate(header)}, ${nameEvents(events)}${omitted}`, lines, options.width);
   });
 

@@ -3,20 +3,19 @@ import { itemAt } from "@workbook/harness/internal";
 import type { Arrow, Layout } from "../layout/layout.ts";
 import type { MarkKind } from "../layout/rows.ts";
 import { clip, displayWidth } from "../strings/printable.ts";
-import { listMarkMeanings } from "../svg/svg-legend.ts";
 import { TextLine } from "./text-line.ts";
 
 /**
  * The signs that figures have too. An event gets the first that applies. A log record comes first, because the event's
  * sentence says all the others in words.
  */
-const signs = new Map<MarkKind, string>([
-  ["force", "■"],
-  ["write", "□"],
-  ["crash", "╳"],
-  ["commit", "●"],
-  ["abort", "○"],
-]);
+const signs: readonly { readonly kind: MarkKind; readonly sign: string; readonly meaning?: string }[] = [
+  { kind: "force", sign: "■", meaning: "forced to disk" },
+  { kind: "write", sign: "□", meaning: "logged, not forced" },
+  { kind: "crash", sign: "╳" },
+  { kind: "commit", sign: "●", meaning: "commits" },
+  { kind: "abort", sign: "○", meaning: "aborts" },
+];
 /** Marks the node that acts in any other event without an arrow. */
 const tick = "├";
 
@@ -58,12 +57,12 @@ export class TextLanes {
     this.columns = placeLanes(layout, rows, room);
     this.end = Math.max(room.left - 3, ...this.columns.values()) + 3;
 
-    const records = rows.flatMap((row) => itemAt(layout.rows, row).marks).filter(({ kind }) => signs.has(kind));
-    const meanings = listMarkMeanings(records).map(([kind, text]) => `${signs.get(kind as MarkKind)} ${text}`);
-    this.legend = meanings.join("  ");
+    const drawn = rows.flatMap((row) => [...this.columns.keys()].map((lane) => this.findSign(row, lane)));
+    const explained = signs.filter((entry) => entry.meaning && drawn.includes(entry));
+    this.legend = explained.map(({ sign, meaning }) => `${sign} ${meaning}`).join("  ");
   }
 
-  /** The nodes' names and, if there's room beside them, what the signs of log records mean. */
+  /** The nodes' names and, if there's room beside them, what the signs mean. */
   drawNames(): TextLine[] {
     const lines: { readonly line: TextLine; end: number }[] = [];
     const columns = [...this.columns];
@@ -104,10 +103,9 @@ export class TextLanes {
 
     const { marks } = itemAt(this.layout.rows, row);
     for (const [lane, column] of this.columns) {
-      const kinds = marks.filter((mark) => mark.lane === lane).map(({ kind }) => kind);
-      const [kind, sign] = [...signs].find(([kind]) => kinds.includes(kind)) ?? [];
-      if (kind && sign) line.write(column, sign, kind);
-      else if (kinds.length > 0 && !arrow) line.write(column, tick, "send");
+      const entry = this.findSign(row, lane);
+      if (entry) line.write(column, entry.sign, entry.kind);
+      else if (!arrow && marks.some((mark) => mark.lane === lane)) line.write(column, tick, "send");
     }
     return line;
   }
@@ -127,6 +125,11 @@ export class TextLanes {
       line.write(column, isIdle ? "┊" : activeStroke, "lane");
     }
     return line;
+  }
+
+  private findSign(row: number, lane: number) {
+    const { marks } = itemAt(this.layout.rows, row);
+    return signs.find(({ kind }) => marks.some((mark) => mark.lane === lane && mark.kind === kind));
   }
 
   private drawArrow(line: TextLine, arrow: Arrow, row: number): void {
