@@ -70,7 +70,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     start("grade 00 --watch");
     const opening = await terminal.waitForText(finishedFailure);
     const number = Number(/✗(\d+) /.exec(opening)?.[1]);
-    expect(opening).toMatch(new RegExp(`These lines ran.*\\n.* shop\\.ts:\\d+, events .*${number}\\n`));
+    expect(opening).toMatch(new RegExp(`These lines ran.*\\n.* shop\\.ts:\\d+, event ${number}\\n`));
     expect(opening).toMatch(/\d+ .*ctx\.emit/);
     expect(opening).toContain("↑↓ event");
 

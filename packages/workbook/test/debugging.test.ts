@@ -112,7 +112,7 @@ describe("a replay under a debugger", async () => {
   it("pauses once in each step in which the learner's code runs, in the learner's own source", async () => {
     const { pauses, out, err, code } = await debugged(token, "--debug");
     expect(pauses).toEqual([customer, shop, onOrder, onOrder]);
-    expect(err).toContain("\n3: The shop receives order 1 from the customer, ships order 1");
+    expect(err).toContain("\n3: The shop receives order 1 from the customer again, ships order 1");
     expect(out).toContain("The shop shipped order 1 twice");
     expect(code).toBe(0);
   });
