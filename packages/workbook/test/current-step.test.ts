@@ -108,7 +108,7 @@ it("a run that doesn't show its cause states the guarantee and the step's hints,
   );
   expect(grade).not.toMatch(/rule[ -]\d/i);
   expect(grade).toContain(
-    "hint: We can't tell which mistake this is. Step 6 has the hint `the-end`. npm run hint -- 02 the-end",
+    "hint: We can't tell which mistake this is. Step 6 has the hint `the-end`. choose: npm run hint -- 02 the-end",
   );
 });
 
