@@ -85,10 +85,15 @@ it("changed lines choose no event, but are marked, and follow if only other even
 
 describe("a listing", () => {
   const source = [
-    ...["constructor(ctx) {", "  this.count = 0;"],
-    ...["async onTimer() {", "  if (this.isDue()) return;", "  await this.retry();"],
-    ...["isDue() {", "  return this.count > 0;"],
-    ...["async retry() {", "  this.count += 1;"],
+    "constructor(ctx) {",
+    "  this.count = 0;",
+    "async onTimer() {",
+    "  if (this.isDue()) return;",
+    "  await this.retry();",
+    "isDue() {",
+    "  return this.count > 0;",
+    "async retry() {",
+    "  this.count += 1;",
   ];
 
   /** Both events run the timer's handler, and take different branches. */
