@@ -4,7 +4,6 @@
  */
 import type { Plain } from "@workbook/harness";
 import { isMessage, isObject, type PlainObject } from "./labels.ts";
-import { joinWithAnd } from "./templates.ts";
 
 const maxItems = 12;
 const sampleSize = 3;
@@ -13,11 +12,6 @@ const sampleSize = 3;
 export function shortenList<Item>(items: readonly Item[]): readonly (Item | string)[] {
   if (items.length <= maxItems) return items;
   return [...items.slice(0, sampleSize), `… ${items.length - sampleSize} more`];
-}
-
-/** `p1, p2 and p3`, or the first few items of a long list. */
-export function joinInSentence(items: readonly string[]): string {
-  return items.length <= maxItems ? joinWithAnd(items) : shortenList(items).join(", ");
 }
 
 /** True for an object that serves as a large map, such as rows by key. */

@@ -7,9 +7,9 @@ import type { Effect, NodeId, Plain, Trace, TracedMessage, TraceStep } from "@wo
 import { itemAt, type LabelRule } from "@workbook/harness/internal";
 import { printable } from "../strings/printable.ts";
 import { isMessage, isObject, labelOf, messageLabel } from "./labels.ts";
-import { joinInSentence, shortenList, shortenListsIn } from "./long-lists.ts";
+import { shortenList, shortenListsIn } from "./long-lists.ts";
 import { FieldStatistics } from "./redundant-fields.ts";
-import { fillTemplate, matchConditions, type Scope, type Style } from "./templates.ts";
+import { fillTemplate, joinWithAnd, matchConditions, type Scope, type Style } from "./templates.ts";
 
 export type TracedEffect = TraceStep["effects"][number];
 
@@ -255,7 +255,7 @@ export class RunLabels {
 
     const fill = (template: string | undefined, receivers = to === undefined ? [] : [to]) => {
       const names = { ...scope.names, $from: this.node(from), $to: receivers.map((id) => this.node(id)) };
-      const text = template && fillTemplate(template, { ...scope, names }, { join: joinInSentence, isInformative });
+      const text = template && fillTemplate(template, { ...scope, names }, { join: joinWithAnd, isInformative });
       return text ? printable(text) : undefined;
     };
     const lacksField = [rule.noun, rule.verb, rule.subject].some((template) => template && !fill(template));
